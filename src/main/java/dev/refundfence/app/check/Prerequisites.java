@@ -1,6 +1,5 @@
 package dev.refundfence.app.check;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
 import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
@@ -8,9 +7,9 @@ import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
 import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.provider.RefundedTotal;
 import java.util.List;
 
 /**
@@ -40,7 +39,7 @@ final class Prerequisites {
         if (unsupported != null) {
             return unrefundableFinding(unsupported);
         }
-        
+
         if (shown.captured().minor() == 0 || shown.capture() != Capture.DONE) {
             return finding(NOT_CHECKABLE, "The payment is not captured, and we never capture. Try again when it is.");
         }

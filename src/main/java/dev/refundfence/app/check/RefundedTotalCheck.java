@@ -1,6 +1,5 @@
 package dev.refundfence.app.check;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.app.check.Finding.Verdict.BROKEN;
 import static dev.refundfence.app.check.Finding.Verdict.KEPT;
 import static dev.refundfence.app.check.Finding.Verdict.NOT_CHECKABLE;
@@ -9,6 +8,7 @@ import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;

@@ -122,7 +122,7 @@ enum RefundStatus implements LowerCaseEnum {
             return view.bankDetailsWait() == null ? PENDING : AWAITING_BANK_DETAILS;
         }
         // A provider may have received the refund, and then refused it because the payment is not captured.
-if (view.mayBePaid() && !view.isRefusedUntilCapture()) {
+        if (view.mayBePaid() && !view.isRefusedUntilCapture()) {
             return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
         if (view.details().cancelRequested() || view.batchState() == BatchState.CANCELLED) {

@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.app.desk.Timeline.Event;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
@@ -25,6 +24,7 @@ import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Comparator;
@@ -256,7 +256,9 @@ record RefundView(
 
     /** Whether the provider has accepted this refund, still knows it, and has not finished it. */
     boolean isPending() {
-if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) { return false; }
+        if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) {
+            return false;
+        }
         // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
         // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with
         // "pending".
@@ -296,11 +298,15 @@ if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) { return false; }
     }
 
     /** Whether the provider has refused the refund, which is sent again once its payment is captured. */
-boolean isRefusedUntilCapture() {
-return state() == RefundState.READY && StopReason.NOT_CAPTURED.word().equals(details.stopReason()) && refusal() != null && !mayHaveLostSend && !hasUnreversedOutflow(OutflowKind.REFUND);
-}
+    boolean isRefusedUntilCapture() {
+        return state() == RefundState.READY
+                && StopReason.NOT_CAPTURED.word().equals(details.stopReason())
+                && refusal() != null
+                && !mayHaveLostSend
+                && !hasUnreversedOutflow(OutflowKind.REFUND);
+    }
 
-private Stream<Claim> sends() {
+    private Stream<Claim> sends() {
         return details.claims().stream().filter(claim -> claim.kind().equals("send") && claim.calledAt() != null);
     }
 

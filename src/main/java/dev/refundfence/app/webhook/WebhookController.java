@@ -158,7 +158,8 @@ class WebhookController {
             case WebhookMessage.Hinted hinted -> inbox.store(endpoint.origin(), hinted.hint());
             case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(endpoint.origin(), uncollected);
             case WebhookMessage.Collected collected -> inbox.reverseUncollected(endpoint.origin(), collected);
-case WebhookMessage.CaptureChanged changed -> inbox.wakeRefundsAwaitingCapture(endpoint.origin(), changed.providerPaymentIds());
+            case WebhookMessage.CaptureChanged changed ->
+                inbox.wakeRefundsAwaitingCapture(endpoint.origin(), changed.providerPaymentIds());
             case WebhookMessage.Ignored ignored
             when ignored.warning() != null ->
                 LOG.warn("A webhook for {} was ignored, and could not be verified: {}", provider, ignored.warning());

@@ -27,27 +27,27 @@ record Purchase(String provider, String id, String currency) {
 
     private static final Stack STACK = SharedStack.STACK;
     private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
-    static final IntakeClient SHOP =
-            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    static final IntakeClient SHOP = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     // Above the numbers that other classes give their payments.
     private static final AtomicLong PAYMENTS = new AtomicLong(500_000);
 
     /** Captures 100.00. */
-static Purchase unregisteredAt(String provider) {
+    static Purchase unregisteredAt(String provider) {
         String currency = provider.equals("linepay") ? "TWD" : "EUR";
         var purchase = new Purchase(provider, fake(provider).paymentId(PAYMENTS.incrementAndGet()), currency);
         purchase.fake().capture(purchase.id, 10_000, currency);
-return purchase;
-}
+        return purchase;
+    }
 
-/** Captures and registers 100.00. */
-static Purchase at(String provider) {
-Purchase purchase = unregisteredAt(provider);
+    /** Captures and registers 100.00. */
+    static Purchase at(String provider) {
+        Purchase purchase = unregisteredAt(provider);
         String body = """
                 {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"%s"}""";
-        Response registered = SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id, purchase.currency));
+        Response registered =
+                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id, purchase.currency));
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
         return purchase;
     }

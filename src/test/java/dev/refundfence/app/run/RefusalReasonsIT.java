@@ -65,8 +65,6 @@ class RefusalReasonsIT {
         assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
     }
 
-    
-
     @Test
     void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {
         RefusalScene scene = RefusalScene.at(SHOP, "stripe", "new-code", 8_000);

@@ -1,9 +1,9 @@
 package dev.refundfence.app.run;
 
-import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.intake.IntakeClient.Response;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.fake.FakeAdyen;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +25,8 @@ class UnfinishedAtProviderIT {
         mollie | pending    | {"type":"payment.paid","entityId":"ID"}
         paypal | PENDING    | {"event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"ID"}}
         """)
-    void a_refund_waits_for_a_bank_debit_and_is_paid_at_its_webhook(String provider, String status, String event) throws InterruptedException {
+    void a_refund_waits_for_a_bank_debit_and_is_paid_at_its_webhook(String provider, String status, String event)
+            throws InterruptedException {
         Purchase purchase = waitingForDebit(provider, status);
         purchase.rows().postpone(Duration.ofDays(1));
 
@@ -48,7 +49,8 @@ class UnfinishedAtProviderIT {
 
         // The customer tries again. That money has not arrived either, so none may go back by bank transfer.
         purchase.fake().showAsUncollected(purchase.id(), "processing");
-        assertThat(purchase.propose(REFUND, "paid_another_way", "").text("code")).isEqualTo("payment_unread");
+        assertThat(purchase.propose(REFUND, "paid_another_way", "").text("code"))
+                .isEqualTo("payment_unread");
     }
 
     @Test
@@ -63,29 +65,39 @@ class UnfinishedAtProviderIT {
 
     @Test
     void a_file_takes_debits_on_their_way_with_their_expected_amount() {
-        var file = new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
+        var file =
+                new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
         for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
             Purchase purchase = Purchase.unregisteredAt("stripe");
             purchase.fake().showAsUncollected(purchase.id(), "processing");
             file.append("%1$s,%1$s,stripe,%1$s,%2$s,EUR\n".formatted(purchase.id(), amounts));
         }
 
-        String batch = IntakeClient.send(Purchase.SHOP.signed("POST", "/v1/batches?name=debits", null, file.toString()).setHeader("Content-Type", "text/csv")).location();
-        PaymentRows.await(() -> "the check", () -> Purchase.SHOP.get(batch).text("state").equals("checked"));
+        String batch = IntakeClient.send(Purchase.SHOP
+                        .signed("POST", "/v1/batches?name=debits", null, file.toString())
+                        .setHeader("Content-Type", "text/csv"))
+                .location();
+        PaymentRows.await(
+                () -> "the check", () -> Purchase.SHOP.get(batch).text("state").equals("checked"));
 
         Response lines = Purchase.SHOP.get(batch + "/lines");
         Purchase.SHOP.post(batch + "/cancel", null, "");
-        assertThat(lines.body().findValuesAsString("amount_minor")).as("%s", lines.body()).containsExactly("10000", "10000", "10000");
+        assertThat(lines.body().findValuesAsString("amount_minor"))
+                .as("%s", lines.body())
+                .containsExactly("10000", "10000", "10000");
     }
 
     @Test
     void a_refund_that_adyen_refuses_before_the_capture_is_sent_again_without_a_person() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
-        ((FakeAdyen) purchase.fake()).refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+        ((FakeAdyen) purchase.fake())
+                .refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
         purchase.ask(REFUND, 10_000);
         purchase.awaitSendOrStop(REFUND);
         purchase.deliver(purchase.lastEvent());
-        purchase.await("the refusal", () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
+        purchase.await(
+                "the refusal",
+                () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
         assertThat(page(purchase)).withFailMessage(purchase::summary).contains("Waiting for the capture");
 
         purchase.deliver(((FakeAdyen) purchase.fake()).captureEvent(purchase.id()));
@@ -98,14 +110,17 @@ class UnfinishedAtProviderIT {
 
     @ParameterizedTest
     @CsvSource({"mollie, pending", "stripe, pending", "paypal, PENDING"})
-    void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(String provider, String status) {
+    void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(
+            String provider, String status) {
         Purchase purchase = pending(Purchase.at(provider), status);
 
         purchase.fake().deleteRefunds(purchase.id());
 
         purchase.awaitDecision(REFUND, Duration.ofDays(10));
         assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("no_resend_guarantee");
-        assertThat(page(purchase)).contains("cannot find the refund").doesNotContain("No action", "has not finished it");
+        assertThat(page(purchase))
+                .contains("cannot find the refund")
+                .doesNotContain("No action", "has not finished it");
         purchase.rows().age(Duration.ofHours(2));
         Purchase.approve(purchase.propose(REFUND, "confirm_nothing_moved", ""));
         assertThat(purchase.state(REFUND)).isEqualTo("failed");
@@ -119,13 +134,18 @@ class UnfinishedAtProviderIT {
     @Test
     void a_refusal_in_unknown_words_has_the_payment_read() {
         Purchase purchase = Purchase.at("mollie");
-        purchase.fake().onceBeforeNextReply("/v2/payments/" + purchase.id() + "/refunds", () -> purchase.fake().refundInDashboard(purchase.id(), 10_000));
+        purchase.fake()
+                .onceBeforeNextReply(
+                        "/v2/payments/" + purchase.id() + "/refunds",
+                        () -> purchase.fake().refundInDashboard(purchase.id(), 10_000));
         purchase.ask(REFUND, 5_000);
         purchase.awaitDecision(REFUND);
 
         purchase.rows().awaitNothingScheduled();
 
-        assertThat(purchase.payment().text("outside_minor")).as(purchase.summary()).isEqualTo("10000");
+        assertThat(purchase.payment().text("outside_minor"))
+                .as(purchase.summary())
+                .isEqualTo("10000");
         assertThat(purchase.openCases()).isEmpty();
     }
 
@@ -170,6 +190,8 @@ class UnfinishedAtProviderIT {
     }
 
     private static String page(Purchase purchase) {
-        return RefusalScene.desk().open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key(REFUND)).text();
+        return RefusalScene.desk()
+                .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key(REFUND))
+                .text();
     }
 }

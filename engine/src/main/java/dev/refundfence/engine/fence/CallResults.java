@@ -1,13 +1,12 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.engine.books.PaymentReads;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.PausePoint;
@@ -27,6 +26,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.sql.TransactionResult;
 import java.util.List;
@@ -251,19 +251,19 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
         } else if (hint != null) {
             Outflows.applyPaymentHint(refund.payment, origin, hint);
         } else if (contract != null && mayMeanRefundedAlready(result.outcome(), contract)) {
-PaymentReads.scheduleInBackground(refund.payment);
-}
+            PaymentReads.scheduleInBackground(refund.payment);
+        }
     }
 
-/**
- * Whether the payment must be read after this outcome, whatever the provider's words. For example, support refunds all 100.00 just
- * before our send, which gets "That amount cannot be refunded". The read stops nothing, and opens no case if it finds nothing.
- */
-private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
-ReviewReason reason = OutcomeColumns.reviewReason(outcome);
-// Without idempotency keys, the refund's own next attempt reads the payment after an unclear refusal.
-boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR && !contract.looksUpByDifference();
-boolean isFinal = reason == null && outcome instanceof ProviderOutcome.Declined;
-return contract.capabilities().readsPayment() && (isUnclear || isFinal);
-}
+    /**
+     * Whether the payment must be read after this outcome, whatever the provider's words. For example, support refunds all 100.00 just
+     * before our send, which gets "That amount cannot be refunded". The read stops nothing, and opens no case if it finds nothing.
+     */
+    private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
+        ReviewReason reason = OutcomeColumns.reviewReason(outcome);
+        // Without idempotency keys, the refund's own next attempt reads the payment after an unclear refusal.
+        boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR && !contract.looksUpByDifference();
+        boolean isFinal = reason == null && outcome instanceof ProviderOutcome.Declined;
+        return contract.capabilities().readsPayment() && (isUnclear || isFinal);
+    }
 }

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.engine.evidence.OutcomeColumns;
-import dev.refundfence.provider.StopReason;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -17,6 +15,7 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.evidence.EvidenceFold;
 import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.engine.fence.rules.SendRules;
@@ -253,9 +252,11 @@ public final class FencedWrites {
      * between the send and its reply also releases the refund.
      */
     private static void updateWait(LockedRefund refund, ProviderContract contract) {
-if (refund.row.getNextAction() == NextAction.SEND && !refund.history().mayCurrentKeyHavePaid() && OutcomeColumns.reviewReason(combinedOutcome(refund, contract)) == ReviewReason.NOT_CAPTURED) {
-Waits.set(refund.row, new WaitsFor.Stopped(StopReason.NOT_CAPTURED), refund.row.getFirstSentAt());
-} else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
+        if (refund.row.getNextAction() == NextAction.SEND
+                && !refund.history().mayCurrentKeyHavePaid()
+                && OutcomeColumns.reviewReason(combinedOutcome(refund, contract)) == ReviewReason.NOT_CAPTURED) {
+            Waits.set(refund.row, new WaitsFor.Stopped(StopReason.NOT_CAPTURED), refund.row.getFirstSentAt());
+        } else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitsFor.Simple.TOP_UP, refund.history().lastSendClaimedAt());

@@ -164,7 +164,8 @@ public record RefundHistory(
                 // After a retryable failure the next send gets a new key, which has no first send yet.
                 lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
                 pauses.lockedOutUntil(),
-                Waits.waitOfStoppedCalls(row), row.getFirstSentAt());
+                Waits.waitOfStoppedCalls(row),
+                row.getFirstSentAt());
     }
 
     /**

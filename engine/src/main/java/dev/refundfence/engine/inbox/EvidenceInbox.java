@@ -215,21 +215,27 @@ public final class EvidenceInbox {
     public void reverseUncollected(Origin origin, WebhookMessage.Collected event) {
         transactions.write(sql -> {
             Outflows.reverseUncollected(sql, origin.provider(), origin.account(), event);
-return true;
-});
-wakeRefundsAwaitingCapture(origin, List.of(event.providerPaymentId()));
-}
+            return true;
+        });
+        wakeRefundsAwaitingCapture(origin, List.of(event.providerPaymentId()));
+    }
 
-/** Makes the payment's refunds due that wait for its money. Every sale causes a call, which costs one read unless a refund is open. */
-public void wakeRefundsAwaitingCapture(Origin origin, List<String> providerPaymentIds) {
-boolean hasOpenRefund = transactions.read(sql -> sql.fetchExists(PAYMENTS, PAYMENTS.PROVIDER.eq(origin.provider()), PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()), PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds), PAYMENTS.RESERVED_MINOR.gt(0L)));
-if (hasOpenRefund) {
-transactions.write(sql -> {
-LockedPayment.lock(sql, origin.provider(), origin.account(), providerPaymentIds).forEach(LockedPayment::noteCaptureChanged);
-return true;
-});
-}
-}
+    /** Makes the payment's refunds due that wait for its money. Every sale causes a call, which costs one read unless a refund is open. */
+    public void wakeRefundsAwaitingCapture(Origin origin, List<String> providerPaymentIds) {
+        boolean hasOpenRefund = transactions.read(sql -> sql.fetchExists(
+                PAYMENTS,
+                PAYMENTS.PROVIDER.eq(origin.provider()),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds),
+                PAYMENTS.RESERVED_MINOR.gt(0L)));
+        if (hasOpenRefund) {
+            transactions.write(sql -> {
+                LockedPayment.lock(sql, origin.provider(), origin.account(), providerPaymentIds)
+                        .forEach(LockedPayment::noteCaptureChanged);
+                return true;
+            });
+        }
+    }
 
     /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether anything was stored. */
     private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {

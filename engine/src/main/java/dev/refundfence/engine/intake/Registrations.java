@@ -1,6 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.provider.Capture;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
@@ -17,6 +16,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
@@ -165,8 +165,10 @@ public final class Registrations {
             case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
             case PaymentRead.Described answer -> answer;
         };
-        if (shown.capture() == Capture.ENDED) { throw refusalOfUnpaidPayment(); }
-long captured = Math.min(shown.captured().minor(), payment.captured().minor());
+        if (shown.capture() == Capture.ENDED) {
+            throw refusalOfUnpaidPayment();
+        }
+        long captured = Math.min(shown.captured().minor(), payment.captured().minor());
         if (!shown.captured().currency().equals(payment.captured().currency())) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_MISMATCH, "currency: the provider has captured " + shown.captured());
@@ -445,7 +447,9 @@ long captured = Math.min(shown.captured().minor(), payment.captured().minor());
                     RefusalCode.BODY_INVALID,
                     "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
         }
-        if (found.captured().minor() == 0) { throw refusalOfUnpaidPayment(); }
+        if (found.captured().minor() == 0) {
+            throw refusalOfUnpaidPayment();
+        }
         return found;
     }
 
@@ -485,10 +489,12 @@ long captured = Math.min(shown.captured().minor(), payment.captured().minor());
     }
 
     private static RefusedException refusalOfUnpaidPayment() {
-return new RefusedException(RefusalCode.PAYMENT_UNKNOWN, "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
-}
+        return new RefusedException(
+                RefusalCode.PAYMENT_UNKNOWN,
+                "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
+    }
 
-private static RefusedException refusalWhileBusy(String providerName) {
+    private static RefusedException refusalWhileBusy(String providerName) {
         return refusalForFailedRead(providerName, new NotSent("its rate limit allows no request now"));
     }
 

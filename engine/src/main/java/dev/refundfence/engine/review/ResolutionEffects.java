@@ -140,11 +140,12 @@ record ResolutionEffects(
                 Outflow pending = rules.stuckPendingOutflow();
                 if (pending != null) {
                     LockedOutflow outflow = LockedOutflow.lock(sql(), pending.id());
-// The provider's last word is "not found". If it shows the refund again, even as pending, the money counts again.
-if (rules.contract().lookup().findsRefundsMadeElsewhere()) {
-outflow.setStatus(pending.status().withoutPendingProof());
-}
-saveOutflowInDecidedState(outflow, OutflowState.REVERSED);
+                    // The provider's last word is "not found". If it shows the refund again, even as pending, the money
+                    // counts again.
+                    if (rules.contract().lookup().findsRefundsMadeElsewhere()) {
+                        outflow.setStatus(pending.status().withoutPendingProof());
+                    }
+                    saveOutflowInDecidedState(outflow, OutflowState.REVERSED);
                 }
                 decided.confirmNothingMoved();
             }

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -21,6 +20,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -174,8 +174,7 @@ class BatchProviderKindsTest {
         public PaymentResult readPayment(PaymentQuery query) {
             long total = refunds.stream().mapToLong(Refund::gone).sum();
             return new PaymentResult(new PaymentRead.Described(
-                    new Money(10_000, "EUR"),
-                    new RefundedTotal(Capture.DONE, total, false, Map.of(), "total")));
+                    new Money(10_000, "EUR"), new RefundedTotal(Capture.DONE, total, false, Map.of(), "total")));
         }
     }
 }

@@ -54,7 +54,8 @@ final class History {
                 null,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                ClaimFacts.waitBefore(calls), firstSentAt);
+                ClaimFacts.waitBefore(calls),
+                firstSentAt);
     }
 
     private Attempt next() {

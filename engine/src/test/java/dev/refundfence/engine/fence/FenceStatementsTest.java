@@ -1,6 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
@@ -58,8 +58,7 @@ class FenceStatementsTest {
                     case BEGIN_CALL -> fenced.beginCall(NOW);
                     case STOP_CALL -> fenced.stopCall(StopReason.PAUSED, "paused", Duration.ZERO);
                     case RECORD_REFUNDED_TOTAL ->
-                        fenced.recordRefundedTotal(
-                                new RefundedTotal(Capture.DONE, 0, false, Map.of(), ""), false);
+                        fenced.recordRefundedTotal(new RefundedTotal(Capture.DONE, 0, false, Map.of(), ""), false);
                     case CLOSE_ATTEMPT -> fenced.closeAttempt(TransitionCause.RESCHEDULED, NOW);
                 };
             });

@@ -1,8 +1,8 @@
 package dev.refundfence.engine.model;
 
-import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import java.util.List;

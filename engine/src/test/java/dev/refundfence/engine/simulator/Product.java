@@ -435,7 +435,8 @@ class Product {
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
             case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(source, uncollected);
             case WebhookMessage.Collected collected -> inbox.reverseUncollected(source, collected);
-case WebhookMessage.CaptureChanged changed -> inbox.wakeRefundsAwaitingCapture(source, changed.providerPaymentIds());
+            case WebhookMessage.CaptureChanged changed ->
+                inbox.wakeRefundsAwaitingCapture(source, changed.providerPaymentIds());
             case WebhookMessage.Rejected rejected -> {}
             case WebhookMessage.Ignored ignored -> {}
         }

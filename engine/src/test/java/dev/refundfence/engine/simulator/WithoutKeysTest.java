@@ -215,8 +215,8 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
 
         if (isCapturedInTime) {
             account.provider.capture(till.payment, 100_000, "TWD");
-}
-till.pass(ofHours(isCapturedInTime ? 20 : 23 * 24));
+        }
+        till.pass(ofHours(isCapturedInTime ? 20 : 23 * 24));
 
         assertThat(till.state("a")).isEqualTo(end);
     }

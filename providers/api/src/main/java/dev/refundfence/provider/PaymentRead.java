@@ -37,18 +37,34 @@ public sealed interface PaymentRead {
             RefundCoverage coverage,
             @Nullable PaymentHint hint,
             @Nullable RefundedTotal total,
-            Split split, Capture capture) implements PaymentRead {
+            Split split,
+            Capture capture)
+            implements PaymentRead {
 
-/** For a payment that is captured, unless its {@code total} says otherwise. */
-public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage coverage, @Nullable PaymentHint hint, @Nullable RefundedTotal total, Split split) {
-this(captured, unsupported, disputeOpen, coverage, hint, total, split, total == null ? Capture.DONE : total.capture());
-}
+        /** For a payment that is captured, unless its {@code total} says otherwise. */
+        public Described(
+                Money captured,
+                @Nullable String unsupported,
+                boolean disputeOpen,
+                RefundCoverage coverage,
+                @Nullable PaymentHint hint,
+                @Nullable RefundedTotal total,
+                Split split) {
+            this(
+                    captured,
+                    unsupported,
+                    disputeOpen,
+                    coverage,
+                    hint,
+                    total,
+                    split,
+                    total == null ? Capture.DONE : total.capture());
+        }
 
-/** For a payment of which no money has arrived, so that it has neither refunds nor disputes. */
-public static Described uncollected(Money expected, Capture capture) {
-return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, null, Split.NONE, capture);
-}
-
+        /** For a payment of which no money has arrived, so that it has neither refunds nor disputes. */
+        public static Described uncollected(Money expected, Capture capture) {
+            return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, null, Split.NONE, capture);
+        }
 
         /**
          * For a provider without idempotency keys. Leaves {@code coverage} unexplained: the application checks {@code total} itself.

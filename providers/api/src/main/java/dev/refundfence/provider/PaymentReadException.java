@@ -2,7 +2,6 @@ package dev.refundfence.provider;
 
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -43,20 +42,24 @@ public final class PaymentReadException extends Exception {
     }
 
     /** Throws {@link #unreadable} unless the reply's {@code field} is {@code readable}. */
-public static void requireReadable(boolean readable, String field) throws PaymentReadException {
-if (!readable) { throw unreadable(field); }
-}
+    public static void requireReadable(boolean readable, String field) throws PaymentReadException {
+        if (!readable) {
+            throw unreadable(field);
+        }
+    }
 
-/** Returns the value of a field that the reply must have, and throws {@link #unreadable} if it is null. */
-public static <T> T requireField(@Nullable T value, String field) throws PaymentReadException {
-if (value == null) { throw unreadable(field); }
-return value;
-}
+    /** Returns the value of a field that the reply must have, and throws {@link #unreadable} if it is null. */
+    public static <T> T requireField(@Nullable T value, String field) throws PaymentReadException {
+        if (value == null) {
+            throw unreadable(field);
+        }
+        return value;
+    }
 
-/** For a reply whose field of this name is missing or invalid: see {@link ProviderOutcome.Unknown#unreadable}. */
-public static PaymentReadException unreadable(String field) {
-return notReadBecause(ProviderOutcome.Unknown.unreadable(field).why(), null);
-}
+    /** For a reply whose field of this name is missing or invalid: see {@link ProviderOutcome.Unknown#unreadable}. */
+    public static PaymentReadException unreadable(String field) {
+        return notReadBecause(ProviderOutcome.Unknown.unreadable(field).why(), null);
+    }
 
     /** For a payment whose remaining amount at the provider contradicts its refunds. {@code shown} quotes the provider's figures. */
     public static PaymentReadException totalsDisagree(String shown) {

@@ -157,14 +157,14 @@ public sealed interface ProviderOutcome {
         /** The outcome of a look-up in a way that the adapter does not support. */
         public static final Unknown LOOKUP_UNSUPPORTED = new Unknown("nothing_to_look_up_by");
 
-/**
- * For a reply that we cannot read, such as {@code unreadable_answer: amount}.
- *
- * @param field the provider's name of the field that is missing or invalid, or {@code body}. Never text from the reply, because an
- *     outcome reaches logs, Temporal and callers
- */
-public static Unknown unreadable(String field) {
-return new Unknown("unreadable_answer: " + field);
-}
+        /**
+         * For a reply that we cannot read, such as {@code unreadable_answer: amount}.
+         *
+         * @param field the provider's name of the field that is missing or invalid, or {@code body}. Never text from the reply, because an
+         *     outcome reaches logs, Temporal and callers
+         */
+        public static Unknown unreadable(String field) {
+            return new Unknown("unreadable_answer: " + field);
+        }
     }
 }

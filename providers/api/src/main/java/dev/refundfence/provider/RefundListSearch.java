@@ -32,8 +32,6 @@ public final class RefundListSearch {
     /** The list did not end within the requests that one look-up may make. Our refund may be on a later page. */
     public static final ProviderOutcome TOO_LONG = new Unknown("list_too_long");
 
-    
-
     // The assumed limit of the difference between the provider's clock and the database's. A refund that the provider
     // created more than this before we accepted our refund request cannot be ours.
     private static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
@@ -68,11 +66,17 @@ public final class RefundListSearch {
      * @param cursor where the next page begins; empty if unknown
      * @param invalidField the name of the field that makes the page unreadable; empty if it is readable
      */
-    public record Page(Reply reply, @Nullable List<ListedRefund> refunds, boolean last, Optional<String> cursor, String invalidField) {
+    public record Page(
+            Reply reply,
+            @Nullable List<ListedRefund> refunds,
+            boolean last,
+            Optional<String> cursor,
+            String invalidField) {
 
-/** A readable page. */
-public Page(Reply reply, List<ListedRefund> refunds, boolean last, Optional<String> cursor) { this(reply, refunds, last, cursor, ""); }
-
+        /** A readable page. */
+        public Page(Reply reply, List<ListedRefund> refunds, boolean last, Optional<String> cursor) {
+            this(reply, refunds, last, cursor, "");
+        }
 
         /** A page that could not be parsed. */
         public static Page unreadable(Reply reply, String invalidField) {

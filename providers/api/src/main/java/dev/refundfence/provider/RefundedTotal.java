@@ -27,6 +27,4 @@ public record RefundedTotal(Capture capture, long minor, boolean pending, Map<St
             throw new IllegalArgumentException("a refunded total must be an amount, and the sum of its refunds");
         }
     }
-
-    
 }

@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface WebhookMessage {
 
-/** Whether losing this message costs at most a delay, so that it is better dropped than rejected if it cannot be verified. */
-default boolean isDispensable() { return this instanceof Ignored || this instanceof CaptureChanged; }
-
+    /** Whether losing this message costs at most a delay, so that it is better dropped than rejected if it cannot be verified. */
+    default boolean isDispensable() {
+        return this instanceof Ignored || this instanceof CaptureChanged;
+    }
 
     /** Nothing is stored, and the provider gets an error, so that it repeats the webhook. */
     sealed interface Rejected extends WebhookMessage {
@@ -63,16 +64,18 @@ default boolean isDispensable() { return this instanceof Ignored || this instanc
     record Collected(String providerPaymentId, String eventType) implements WebhookMessage {}
 
     /**
- * An authentic webhook which says that a payment's money has arrived, or will not. It is neither stored nor believed: it only wakes
- * the refunds that wait for that money.
- *
- * @param providerPaymentIds the ids under which the payment may be registered
- */
-record CaptureChanged(List<String> providerPaymentIds) implements WebhookMessage {
-public CaptureChanged { providerPaymentIds = List.copyOf(providerPaymentIds); }
-}
+     * An authentic webhook which says that a payment's money has arrived, or will not. It is neither stored nor believed: it only wakes
+     * the refunds that wait for that money.
+     *
+     * @param providerPaymentIds the ids under which the payment may be registered
+     */
+    record CaptureChanged(List<String> providerPaymentIds) implements WebhookMessage {
+        public CaptureChanged {
+            providerPaymentIds = List.copyOf(providerPaymentIds);
+        }
+    }
 
-/** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
+    /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
     record Batch(List<WebhookMessage> messages) implements WebhookMessage {
 
         /** Copies the list and flattens nested batches. Throws {@link IllegalArgumentException} for a rejected message. */

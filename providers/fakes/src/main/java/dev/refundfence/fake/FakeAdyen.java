@@ -93,12 +93,20 @@ public final class FakeAdyen extends FakeProvider {
     }
 
     /** The body of the webhook which says that this payment is captured. It is not sent. */
-public synchronized String captureEvent(String id) {
-Payment payment = payment(id);
-return signedEventJson("C" + id.substring(1), id, MERCHANT, "the shop's order", wireAmount(payment.captured(), payment.currency()), payment.currency(), "CAPTURE", "true");
-}
+    public synchronized String captureEvent(String id) {
+        Payment payment = payment(id);
+        return signedEventJson(
+                "C" + id.substring(1),
+                id,
+                MERCHANT,
+                "the shop's order",
+                wireAmount(payment.captured(), payment.currency()),
+                payment.currency(),
+                "CAPTURE",
+                "true");
+    }
 
-/** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
+    /** The next refund of this payment is received, and then refused by a webhook with this {@code reason}. */
     public synchronized void refuseNext(String payment, String reason) {
         nextRefusalByPayment.put(payment, reason);
     }
@@ -253,6 +261,4 @@ return signedEventJson("C" + id.substring(1), id, MERCHANT, "the shop's order", 
     private static int wireDecimals(String currency) {
         return NON_ISO_DECIMALS.getOrDefault(currency, decimals(currency));
     }
-
-
 }

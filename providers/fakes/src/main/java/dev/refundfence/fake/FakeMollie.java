@@ -198,7 +198,8 @@ public final class FakeMollie extends FakeProvider {
             {"resource":"payment","id":"%s","mode":"test","status":"%s","amount":%s,%s"amountRefunded":%s,%s"_links":{%s}}\
             """.formatted(
                         payment.id(),
-                        uncollectedStatusByPayment.getOrDefault(payment.id(), payment.captured() < whole ? "authorized" : "paid"),
+                        uncollectedStatusByPayment.getOrDefault(
+                                payment.id(), payment.captured() < whole ? "authorized" : "paid"),
                         amountJson(whole, payment),
                         authorisedAmounts.containsKey(payment.id())
                                 ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","

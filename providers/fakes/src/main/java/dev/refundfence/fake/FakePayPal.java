@@ -302,10 +302,12 @@ public final class FakePayPal extends FakeProvider {
         return """
             {"id":"%s","status":"%s","amount":%s%s}\
             """.formatted(
+                payment.id(),
+                uncollectedStatusByPayment.getOrDefault(
                         payment.id(),
-                        uncollectedStatusByPayment.getOrDefault(payment.id(), left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED"),
-                        amountJson(payment.captured(), payment),
-                        namesOrder ? order : "");
+                        left <= 0 ? "REFUNDED" : left < payment.captured() ? "PARTIALLY_REFUNDED" : "COMPLETED"),
+                amountJson(payment.captured(), payment),
+                namesOrder ? order : "");
     }
 
     private String orderJson(Payment payment) {

@@ -351,7 +351,8 @@ public final class FakeStripe extends FakeProvider {
         if (uncollectedStatusByPayment.containsKey(id)) {
             return new Reply(200, """
                 {"id":"%s","object":"payment_intent","status":"%s","amount":%s,"amount_received":0,"currency":"%s"}\
-                """.formatted(id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id)));
+                """.formatted(
+                            id, uncollectedStatusByPayment.get(id), payment.captured(), lowerCaseCurrencyOf(id)));
         }
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\

@@ -47,7 +47,7 @@ public abstract class ProviderRecords {
     final Map<String, Long> authorisedAmounts = new HashMap<>();
     final Map<String, String> disputeStatusByPayment = new HashMap<>();
     final Map<String, String> uncollectedStatusByPayment = new HashMap<>();
-final StatusNames statusNames;
+    final StatusNames statusNames;
 
     private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
     private final Map<String, String> paymentByRefundId = new HashMap<>();
@@ -75,21 +75,21 @@ final StatusNames statusNames;
 
     public synchronized void capture(String payment, long captured, String currency) {
         uncollectedStatusByPayment.remove(payment);
-payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
+        payments.put(payment, new Payment(payment, captured, currency.toUpperCase(Locale.ROOT)));
     }
 
-/**
- * Shows a known payment as not collected, until its next {@link #capture}. {@code status} is Stripe's, Mollie's or PayPal's name for
- * that, such as {@code processing}. No webhook is sent, and the fake still accepts refunds of the payment.
- */
-public synchronized void showAsUncollected(String payment, String status) {
-uncollectedStatusByPayment.put(payment, status);
-}
+    /**
+     * Shows a known payment as not collected, until its next {@link #capture}. {@code status} is Stripe's, Mollie's or PayPal's name for
+     * that, such as {@code processing}. No webhook is sent, and the fake still accepts refunds of the payment.
+     */
+    public synchronized void showAsUncollected(String payment, String status) {
+        uncollectedStatusByPayment.put(payment, status);
+    }
 
-/** Removes the payment's refunds without a webhook, as Mollie once did with a cancelled refund. They have paid nothing. */
-public synchronized void deleteRefunds(String payment) {
-refundsByPayment.remove(payment);
-}
+    /** Removes the payment's refunds without a webhook, as Mollie once did with a cancelled refund. They have paid nothing. */
+    public synchronized void deleteRefunds(String payment) {
+        refundsByPayment.remove(payment);
+    }
 
     /** Adds a partly captured payment, which {@link #captureMore} can raise later. Only Stripe, Mollie and Adyen have such payments. */
     public synchronized void captureFirstPart(String payment, long captured, long authorisedAmount, String currency) {

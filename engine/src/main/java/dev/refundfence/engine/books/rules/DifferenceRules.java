@@ -1,7 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
 import java.util.List;

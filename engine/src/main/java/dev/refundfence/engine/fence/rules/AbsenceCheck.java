@@ -18,28 +18,31 @@ final class AbsenceCheck {
     private final List<Instant> notFoundAt;
 
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
-this(facts, contract, Instant.EPOCH);
-}
+        this(facts, contract, Instant.EPOCH);
+    }
 
-private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant countedFrom) {
+    private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant countedFrom) {
         this.lookUpGuarantees = contract.lookup();
         this.visibleFrom = facts.sendsVisibleFrom(contract);
-        this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom).stream().filter(begun -> !begun.isBefore(countedFrom)).toList();
-}
+        this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom).stream()
+                .filter(begun -> !begun.isBefore(countedFrom))
+                .toList();
+    }
 
-/** Whether a refund that the provider had accepted is gone. Only the look-ups since the provider last showed it count. */
-static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
-List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookUps();
-return !sinceShown.isEmpty() && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
-}
+    /** Whether a refund that the provider had accepted is gone. Only the look-ups since the provider last showed it count. */
+    static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
+        List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookUps();
+        return !sinceShown.isEmpty()
+                && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
+    }
 
     /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
     boolean isConfirmed() {
         return lookUpGuarantees.findsWithoutId() && hasEnoughNotFounds();
-}
+    }
 
-private boolean hasEnoughNotFounds() {
-return notFoundAt.size() >= lookUpGuarantees.notFoundTimes()
+    private boolean hasEnoughNotFounds() {
+        return notFoundAt.size() >= lookUpGuarantees.notFoundTimes()
                 && timeSpannedByNotFounds().compareTo(lookUpGuarantees.notFoundSpan()) >= 0;
     }
 

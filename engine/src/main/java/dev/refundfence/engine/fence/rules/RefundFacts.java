@@ -38,7 +38,8 @@ public record RefundFacts(
         @Nullable Instant pauseChangedAt,
         DatabaseTrust trust,
         @Nullable Instant lockedUntil,
-        @Nullable Wait waitBefore, @Nullable Instant firstSentUnderAnyKeyAt) {
+        @Nullable Wait waitBefore,
+        @Nullable Instant firstSentUnderAnyKeyAt) {
 
     public RefundFacts {
         calls = List.copyOf(calls);
@@ -79,9 +80,11 @@ public record RefundFacts(
     }
 
     /** Whether the provider has ever shown the payment's money as on its way. */
-boolean hasWaitedForCapture() { return calls.stream().anyMatch(call -> call.stopReason() == StopReason.NOT_CAPTURED); }
+    boolean hasWaitedForCapture() {
+        return calls.stream().anyMatch(call -> call.stopReason() == StopReason.NOT_CAPTURED);
+    }
 
-/** The sends that may have reached the provider, oldest first. */
+    /** The sends that may have reached the provider, oldest first. */
     public List<Call> sendsThatMayHaveArrived() {
         return calls.stream().filter(Call::isSendThatMayHaveArrived).toList();
     }

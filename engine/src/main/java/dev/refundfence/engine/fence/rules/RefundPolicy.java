@@ -41,8 +41,8 @@ public final class RefundPolicy {
     /** How long a refund waits for its payment's capture. A SEPA debit takes up to 14 business days, and this adds holidays. */
     private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(25);
 
-/** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
-private static final int CAPTURE_POLLS_PER_WAIT = 24;
+    /** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
+    private static final int CAPTURE_POLLS_PER_WAIT = 24;
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -123,11 +123,12 @@ private static final int CAPTURE_POLLS_PER_WAIT = 24;
     }
 
     private Decision onPending(Pending pending) {
-// Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key finds
-// nothing either, so the refund is neither failed nor sent again.
-if (AbsenceCheck.hasVanished(facts, contract)) {
-return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
-}
+        // Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key
+        // finds
+        // nothing either, so the refund is neither failed nor sent again.
+        if (AbsenceCheck.hasVanished(facts, contract)) {
+            return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
+        }
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
@@ -193,19 +194,23 @@ return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refun
     }
 
     /**
- * Decides after a refusal that has certainly paid nothing. For example, Adyen shows no payments, and refuses 80.00 because their
- * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
- */
-private Decision waitForCaptureOrReview(ReviewReason reason, String refusal) {
-Instant since = facts.firstSentUnderAnyKeyAt();
-if (reason != ReviewReason.NOT_CAPTURED || since == null || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
-return review(reason, refusal + "; our request paid nothing");
-}
-Duration pause = Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
-return new Reschedule(NextAction.SEND, pause, Explanation.because(refusal + "; the payment is not captured yet"));
-}
+     * Decides after a refusal that has certainly paid nothing. For example, Adyen shows no payments, and refuses 80.00 because their
+     * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
+     */
+    private Decision waitForCaptureOrReview(ReviewReason reason, String refusal) {
+        Instant since = facts.firstSentUnderAnyKeyAt();
+        if (reason != ReviewReason.NOT_CAPTURED
+                || since == null
+                || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
+            return review(reason, refusal + "; our request paid nothing");
+        }
+        Duration pause =
+                Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
+        return new Reschedule(
+                NextAction.SEND, pause, Explanation.because(refusal + "; the payment is not captured yet"));
+    }
 
-private Decision onDeclined(Declined declined) {
+    private Decision onDeclined(Declined declined) {
         // A refusal is about one send. It ends the whole refund only if no other send can have paid, or if the provider
         // stores its first reply to a key, even a refusal: had an earlier send paid, it would have replayed that
         // success.
@@ -307,12 +312,13 @@ private Decision onDeclined(Declined declined) {
         Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
-        // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid at
-// first sight goes to review instead: its id may be that of a failed try, after which the customer has paid.
-if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
-return new Fail(notSent.reason().word());
-}
-return switch (consequence.effect()) {
+        // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid
+        // at
+        // first sight goes to review instead: its id may be that of a failed try, after which the customer has paid.
+        if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
+            return new Fail(notSent.reason().word());
+        }
+        return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
             case REVIEW -> new ManualReview(consequence.review(), why);
@@ -341,13 +347,16 @@ return switch (consequence.effect()) {
             return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.unsentCallsOfCurrentWait().size();
-Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
+        Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
         Duration pause = switch (reason) {
             // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
-            case NOT_CAPTURED -> Backoff.shorter(timeUntilReview(wait), Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
-case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
+            case NOT_CAPTURED ->
+                Backoff.shorter(
+                        timeUntilReview(wait),
+                        Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
+            case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };

@@ -43,13 +43,13 @@ import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
@@ -478,11 +478,15 @@ public final class SendRules {
         return fetchedPayment().disputeOpen();
     }
 
-    private boolean awaitsCapture() { return fetchedPayment().capture() == Capture.AWAITED; }
+    private boolean awaitsCapture() {
+        return fetchedPayment().capture() == Capture.AWAITED;
+    }
 
-private boolean willNotBeCaptured() { return fetchedPayment().capture() == Capture.ENDED; }
+    private boolean willNotBeCaptured() {
+        return fetchedPayment().capture() == Capture.ENDED;
+    }
 
-// Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
+    // Example: the caller registered 100.00, but the provider has captured 60.00. Operators may still have a refund of
     // 30.00 sent, but not one of 70.00.
     private @Nullable String capturedLessNote() {
         long captured = fetchedPayment().captured().minor();
@@ -511,8 +515,6 @@ private boolean willNotBeCaptured() { return fetchedPayment().capture() == Captu
                 ? capturedDiffersNote()
                 : null;
     }
-
-    
 
     private boolean showsPendingRefund() {
         return refundedTotal().pending();

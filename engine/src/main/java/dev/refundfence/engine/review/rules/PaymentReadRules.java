@@ -1,11 +1,11 @@
 package dev.refundfence.engine.review.rules;
 
-import dev.refundfence.provider.Capture;
 import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -133,9 +133,12 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                     : null;
         }
         if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
-return new Refused(Obstacle.PAYMENT_UNREAD, "the payment's own money has not arrived yet, and may never: try again when the provider shows it as captured");
-}
-if (read instanceof PaymentRead.Described shown && (shown.capture() == Capture.ENDED || shown.captured().minor() == 0)) {
+            return new Refused(
+                    Obstacle.PAYMENT_UNREAD,
+                    "the payment's own money has not arrived yet, and may never: try again when the provider shows it as captured");
+        }
+        if (read instanceof PaymentRead.Described shown
+                && (shown.capture() == Capture.ENDED || shown.captured().minor() == 0)) {
             return WRONG_PAYMENT_ID;
         }
         // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays

@@ -357,14 +357,16 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     /**
- * The refund's only outflow, if it is pending and no look-up will end that; else null. For example, Adyen's webhook that refuses 50.00
- * is lost, or Mollie no longer knows them. Two operators then end the refund and dismiss that outflow in one decision.
- */
+     * The refund's only outflow, if it is pending and no look-up will end that; else null. For example, Adyen's webhook that refuses 50.00
+     * is lost, or Mollie no longer knows them. Two operators then end the refund and dismiss that outflow in one decision.
+     */
     public @Nullable Outflow stuckPendingOutflow() {
         List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
         ReviewReason reason = facts.reviewed().reviewReason();
-boolean isStuck = contract.lookup().ways().isEmpty() ? reason == ReviewReason.PENDING_TOO_LONG : reason == ReviewReason.NO_RESEND_GUARANTEE || reason == ReviewReason.DIFFERENCE_UNCLEAR;
-return isStuck && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
+        boolean isStuck = contract.lookup().ways().isEmpty()
+                ? reason == ReviewReason.PENDING_TOO_LONG
+                : reason == ReviewReason.NO_RESEND_GUARANTEE || reason == ReviewReason.DIFFERENCE_UNCLEAR;
+        return isStuck && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
     // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.

@@ -110,6 +110,7 @@ record CallHistory(List<Call> calls) {
                 pauseChangedAt,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                ClaimFacts.waitBefore(calls), firstSentAt);
+                ClaimFacts.waitBefore(calls),
+                firstSentAt);
     }
 }

@@ -69,7 +69,8 @@ public final class ClaimFacts {
                 null,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
-                null, null);
+                null,
+                null);
         return SendRules.findReasonToStop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,

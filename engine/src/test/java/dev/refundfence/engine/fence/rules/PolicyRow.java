@@ -42,11 +42,15 @@ enum PolicyRow {
             pending, shown between two misses     | send 0 pending, look-up 100 not_found, look-up 200 pending, look-up 400 not_found | pending | usual | 401       | reschedule reconcile 1.0s
             pending, just within the limit        | send 0 pending, look-up 60 pending                                            | pending | usual | 604799.999999 | reschedule reconcile 3600.0s
             """),
-    VANISHED("Pending", "the provider no longer shows the refund, and its absence is confirmed", "review no_resend_guarantee", """
+    VANISHED(
+            "Pending",
+            "the provider no longer shows the refund, and its absence is confirmed",
+            "review no_resend_guarantee",
+            """
             vanished | send 0 pending, look-up 100 not_found, look-up 400 not_found | pending | usual | 401 | review no_resend_guarantee
-            vanished while queued | send 0 pending, look-up 100 not_found, look-up 400 not_found | queued | by-id | 401 | review no_resend_guarantee
+            vanished while queued | send 0 pending, look-up 100 not_found, look-up 400 not_found | queued | usual | 401 | review no_resend_guarantee
             """),
-QUEUED(
+    QUEUED(
             "Pending",
             "the provider holds the refund until a top-up: poll without a time limit",
             "reschedule reconcile",
@@ -72,14 +76,18 @@ QUEUED(
             another is open, every reply is stored | send 0 unknown, send 400 unknown, look-up 500 failed         | failed | every | 501         | fail account_closed
             reported a microsecond after max-in-flight | send 0 unknown, send 400 unknown, look-up 4000.000001 failed | failed | again | 4000.000001 | fail account_closed
             """),
-    FAILED_NOT_CAPTURED("Failed", "the same, or every send was declined, because the payment is not captured: for 25 days", "reschedule send", """
+    FAILED_NOT_CAPTURED(
+            "Failed",
+            "the same, or every send was declined, because the payment is not captured: for 25 days",
+            "reschedule send",
+            """
             by webhook | send 0 pending, look-up 60 unknown | failed_early | blind | 61 | reschedule send 3600.0s
             declined for days | send 0 declined, send 200000 declined | too_early | usual | 200001 | reschedule send 86400.0s
             """),
-FAILED_NEVER_CAPTURED("Failed", "the same, 25 days after the first send", "review not_captured", """
+    FAILED_NEVER_CAPTURED("Failed", "the same, 25 days after the first send", "review not_captured", """
             limit reached | send 0 declined, send 2160000 declined | too_early | usual | 2160000 | review not_captured
             """),
-FAILED_FOR_NOW(
+    FAILED_FOR_NOW(
             "Failed",
             "no other send can pay, and the reason needs a person: `insufficient_balance` or `refusal_unclear`",
             "review",
@@ -276,16 +284,20 @@ FAILED_FOR_NOW(
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
-            "NotSent", "the payment is not captured after 25 days, or was unpaid at first sight", "review not_captured", """
+            "NotSent",
+            "the payment is not captured after 25 days, or was unpaid at first sight",
+            "review not_captured",
+            """
             25 days | stopped 0 not_captured | not_captured | total | 2160000 | review not_captured
             unpaid at first sight | stopped 0 capture_ended | capture_ended | usual | 1 | review not_captured
             a send is open | stopped 0 not_captured, send 9 unknown, stopped 99 capture_ended | capture_ended | blind | 99 | review not_captured
             an outage does not restart them | stopped 0 not_captured, send 200000 not_sent, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
             """),
-    NOT_SENT_CAPTURE_ENDED("NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
+    NOT_SENT_CAPTURE_ENDED(
+            "NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
             the debit fails | stopped 0 not_captured, stopped 60 capture_ended | capture_ended | usual | 61 | fail capture_ended
             """),
-NOT_SENT_TOTAL_DIFFERS(
+    NOT_SENT_TOTAL_DIFFERS(
             "NotSent",
             "the total differs from our records for `unknown-for`, or is unsettled for `pending-for`",
             "review total_differs",

@@ -128,9 +128,13 @@ class RefundPolicyTest {
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
             case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
             case "failed_early" -> new Failed("re_1", "early", ReviewReason.NOT_CAPTURED);
-case "too_early" -> new Declined("early", ReviewReason.NOT_CAPTURED, false);
-case "not_captured", "capture_ended", "turn_taken", "other_refund_pending", "total_differs", "captured_more" ->
-                new NotSent(StopReason.of(words));
+            case "too_early" -> new Declined("early", ReviewReason.NOT_CAPTURED, false);
+            case "not_captured",
+                    "capture_ended",
+                    "turn_taken",
+                    "other_refund_pending",
+                    "total_differs",
+                    "captured_more" -> new NotSent(StopReason.of(words));
             case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

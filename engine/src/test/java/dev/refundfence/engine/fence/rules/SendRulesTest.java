@@ -182,7 +182,8 @@ class SendRulesTest {
                         null,
                         null),
                 null,
-                null, null);
+                null,
+                null);
         return new SendFacts(
                 now,
                 Archetype.WEBHOOK_ONLY.contract(),

@@ -113,12 +113,16 @@ record AdyenEvent(Json item) {
     }
 
     private WebhookMessage capturedMessage() {
-String payment = item.string("originalReference");
-if (!isPspReference(payment)) { return new Ignored(); }
-return succeededOnRetry() ? new WebhookMessage.Collected(payment, failedCaptureEventType()) : new WebhookMessage.CaptureChanged(List.of(payment));
-}
+        String payment = item.string("originalReference");
+        if (!isPspReference(payment)) {
+            return new Ignored();
+        }
+        return succeededOnRetry()
+                ? new WebhookMessage.Collected(payment, failedCaptureEventType())
+                : new WebhookMessage.CaptureChanged(List.of(payment));
+    }
 
-private WebhookMessage cancelOrRefundMessage(String code) {
+    private WebhookMessage cancelOrRefundMessage(String code) {
         return switch (item.string("additionalData", "modification.action")) {
             case "refund" -> refundMessage(Status.SUCCEEDED);
             // A REVERSAL may have cancelled a refund instead of the payment, so operators must read it.

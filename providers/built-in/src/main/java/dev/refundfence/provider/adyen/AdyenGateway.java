@@ -119,8 +119,7 @@ final class AdyenGateway extends HttpGateway {
                 "errorCode",
                 "errorType");
         Money amount = AdyenAmounts.fromWire(body);
-        if (reply.status() / 100 != 2
-                || !invalidField(body).isEmpty()) {
+        if (reply.status() / 100 != 2 || !invalidField(body).isEmpty()) {
             return new ProviderResult(errorOutcome(reply, body), new Reply("http_" + reply.status(), null, evidence))
                     .withReason(body.string("message"));
         }
@@ -162,13 +161,17 @@ final class AdyenGateway extends HttpGateway {
                 : unknown;
     }
 
-
-/** The name of the first field that keeps this from being an accepted refund; empty if there is none. */
-private static String invalidField(Json body) {
-if (!body.has()) { return "body"; }
-if (!PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()) { return "pspReference"; }
-if (!PSP_REFERENCE_PATTERN.matcher(body.string("paymentPspReference")).matches()) { return "paymentPspReference"; }
-return AdyenAmounts.fromWire(body) == null ? "amount" : "";
-}
-
+    /** The name of the first field that keeps this from being an accepted refund; empty if there is none. */
+    private static String invalidField(Json body) {
+        if (!body.has()) {
+            return "body";
+        }
+        if (!PSP_REFERENCE_PATTERN.matcher(body.string("pspReference")).matches()) {
+            return "pspReference";
+        }
+        if (!PSP_REFERENCE_PATTERN.matcher(body.string("paymentPspReference")).matches()) {
+            return "paymentPspReference";
+        }
+        return AdyenAmounts.fromWire(body) == null ? "amount" : "";
+    }
 }

@@ -43,9 +43,11 @@ final class EcPayOrder {
                 .map(found -> found.group(1))
                 .toList();
         Map<String, String> rest = EcPayForm.parse(signed.substring(merchant + 1));
-        requireReadable(gwsrs.size() <= 1
-                && merchantId.equals(rest.get("MerchantID"))
-                && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")), "gwsr, MerchantID or MerchantTradeNo");
+        requireReadable(
+                gwsrs.size() <= 1
+                        && merchantId.equals(rest.get("MerchantID"))
+                        && trade.merchantTradeNo().equals(rest.get("MerchantTradeNo")),
+                "gwsr, MerchantID or MerchantTradeNo");
 
         if (requireField(rest.get("TradeStatus"), "TradeStatus").equals(STATUS_UNKNOWN_ORDER)) {
             throw wrongRegistrationError("ECPay does not know the payment's MerchantTradeNo");

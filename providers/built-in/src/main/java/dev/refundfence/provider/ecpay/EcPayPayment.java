@@ -4,12 +4,12 @@ import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
 import java.util.ArrayList;
@@ -90,7 +90,8 @@ final class EcPayPayment {
                 .sum();
         requireReadable(amount > 0 && amount <= authorised.minor() && refunded <= amount, "close_data.amount");
         // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
-        requireReadable(overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount, "status");
+        requireReadable(
+                overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount, "status");
         String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
                 .formatted(
                         trade.gwsr(),
@@ -111,7 +112,8 @@ final class EcPayPayment {
         for (Json row : requireField(payment.items("close_data"), "close_data")) {
             String dollars = row.scalar("amount");
             boolean isNegative = dollars.startsWith("-");
-            Money amount = requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars), "close_data.amount");
+            Money amount =
+                    requireField(WholeDollars.parse(isNegative ? dollars.substring(1) : dollars), "close_data.amount");
             State state = parseState(row.string("status"));
             requireReadable(state != State.AUTHORISED, "close_data.status");
             if (isNegative == wantsRefunds && amount.minor() > 0) {

@@ -32,7 +32,6 @@ final class EcPayReplies {
 
     private static final Duration LOCK_OUT_DURATION = Duration.ofMinutes(30);
     private static final String WRONG_CHECK_MAC_VALUE = "10200073";
-    
 
     /** A code such as {@code error_amount_R} in {@code RtnMsg}, which is otherwise free text. */
     private static final Pattern CAUSE_CODE = Pattern.compile("error_[A-Za-z_]{1,30}");
@@ -88,7 +87,9 @@ final class EcPayReplies {
                 && WRONG_CHECK_MAC_VALUE.equals(EcPayForm.parse(text).get("RtnCode"))) {
             throw new PaymentReadException(new NotSent(StopReason.CREDENTIALS_REFUSED));
         }
-        return requireField(EcPayForm.textIfSignatureValid(text, settings.get("hash-key"), settings.get("hash-iv")), "CheckMacValue");
+        return requireField(
+                EcPayForm.textIfSignatureValid(text, settings.get("hash-key"), settings.get("hash-iv")),
+                "CheckMacValue");
     }
 
     private static ProviderOutcome outcome(
@@ -103,7 +104,9 @@ final class EcPayReplies {
         }
         return switch (code) {
             case "1" ->
-                order.isEmpty() || number.isEmpty() ? Unknown.unreadable(order.isEmpty() ? "MerchantTradeNo" : "TradeNo") : new Pending(null, "queued for ECPay's next batch");
+                order.isEmpty() || number.isEmpty()
+                        ? Unknown.unreadable(order.isEmpty() ? "MerchantTradeNo" : "TradeNo")
+                        : new Pending(null, "queued for ECPay's next batch");
             // 10000002 ("update failed") does not say whether money moved. We treat it as a refusal only if RtnMsg also
             // has error_amount_R.
             case "10000002" ->

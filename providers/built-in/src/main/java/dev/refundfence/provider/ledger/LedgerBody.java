@@ -132,10 +132,17 @@ record LedgerBody(Json json, String text) {
     }
 
     /** The name of the first field that keeps this from being an entry; empty if there is none. */
-String invalidField() {
-if (!json.has()) { return "body"; }
-return Stream.concat(Stream.of("op", "status", "tx_id", "account_id", "currency").filter(field -> !json.isString(field)), Stream.of("amount_minor", "refunded_minor").filter(field -> json.number(field) == null)).findFirst().orElse("");
-}
+    String invalidField() {
+        if (!json.has()) {
+            return "body";
+        }
+        return Stream.concat(
+                        Stream.of("op", "status", "tx_id", "account_id", "currency")
+                                .filter(field -> !json.isString(field)),
+                        Stream.of("amount_minor", "refunded_minor").filter(field -> json.number(field) == null))
+                .findFirst()
+                .orElse("");
+    }
 
     String string(String field) {
         return json.string(field);

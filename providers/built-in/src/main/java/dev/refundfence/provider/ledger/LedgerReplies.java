@@ -1,12 +1,12 @@
 package dev.refundfence.provider.ledger;
 
-import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -138,8 +138,10 @@ final class LedgerReplies {
             case 200 -> {
                 // Debits and refunds share one range of ids, so the entry may be a debit.
                 LedgerEntry entry = body.entry();
-                if (entry == null) { yield new ProviderResult(Unknown.unreadable(body.invalidField()), null); }
-yield  entry.txId().equals(id) && !entry.op().equals("REFUND")
+                if (entry == null) {
+                    yield new ProviderResult(Unknown.unreadable(body.invalidField()), null);
+                }
+                yield entry.txId().equals(id) && !entry.op().equals("REFUND")
                         ? new ProviderResult(new NotFound("as a refund"), null)
                         : ProviderResult.fromFoundRefund(id, toProviderEvent(id, body));
             }
@@ -155,9 +157,10 @@ yield  entry.txId().equals(id) && !entry.op().equals("REFUND")
 
     /** Why a debit could not be read. {@code reply} is null if there was none. */
     static NotSent debitReadFailure(@Nullable Replied reply, LedgerBody body) {
-if (reply != null && reply.status() == 200) {
-return PaymentReadException.unreadable(body.entry() == null ? body.invalidField() : "currency").notSent();
-}
+        if (reply != null && reply.status() == 200) {
+            return PaymentReadException.unreadable(body.entry() == null ? body.invalidField() : "currency")
+                    .notSent();
+        }
         return reply != null && authOrRateLimitOutcome(reply, body) instanceof NotSent rejected
                 ? rejected
                 : new NotSent("the debit could not be read");
@@ -183,7 +186,8 @@ return PaymentReadException.unreadable(body.entry() == null ? body.invalidField(
         for (LedgerBody item : items) {
             LedgerEntry entry = item.entry();
             if (entry == null || !Money.isCurrency(entry.currency())) {
-                return RefundListSearch.Page.unreadable(body.toReply(200), entry == null ? item.invalidField() : "currency");
+                return RefundListSearch.Page.unreadable(
+                        body.toReply(200), entry == null ? item.invalidField() : "currency");
             }
             // Store the list item as the ledger's reply about our refund only if it has our idempotency key. A match
             // with the refund id that we have recorded is not enough.

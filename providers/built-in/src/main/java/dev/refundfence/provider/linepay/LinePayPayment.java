@@ -4,12 +4,12 @@ import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
 import java.util.HashMap;
@@ -52,8 +52,10 @@ final class LinePayPayment {
             throw new PaymentReadException(new NotSent(
                     StopReason.PAYMENT_NOT_FOUND, "at LINE Pay this is the id of a refund, not of a payment", null));
         }
-        requireReadable(!payment.has("transactionType")
-                || payment.string("transactionType").equals("PAYMENT"), "transactionType");
+        requireReadable(
+                !payment.has("transactionType")
+                        || payment.string("transactionType").equals("PAYMENT"),
+                "transactionType");
         String currency = payment.string("currency");
         requireReadable(Money.isCurrency(currency), "currency");
         if (!currency.equals(WholeDollars.TWD)) {
@@ -69,9 +71,10 @@ final class LinePayPayment {
      */
     private static long capturedMinor(Json payment) throws PaymentReadException {
         String parts = payment.has("payInfo") ? "payInfo" : "packages";
-long paid = 0;
+        long paid = 0;
         for (Json part : requireField(payment.items(parts), parts)) {
-            paid += requireField(WholeDollars.parse(part.scalar("amount")), parts + ".amount").minor();
+            paid += requireField(WholeDollars.parse(part.scalar("amount")), parts + ".amount")
+                    .minor();
         }
         requireReadable(paid > 0 && paid <= Money.MAX_MINOR, parts + ".amount");
         return paid;
@@ -86,10 +89,11 @@ long paid = 0;
                 String id = refund.scalar("refundTransactionId");
                 String negative = refund.scalar("refundAmount");
                 requireReadable(
-                        LinePayReplies.isTransactionId(id) && !refunds.containsKey(id) , "refundList.refundTransactionId");
-requireReadable(negative.startsWith("-"), "refundList.refundAmount");
-                long minor =
-                        requireField(WholeDollars.parse(negative.substring(1)), "refundList.refundAmount").minor();
+                        LinePayReplies.isTransactionId(id) && !refunds.containsKey(id),
+                        "refundList.refundTransactionId");
+                requireReadable(negative.startsWith("-"), "refundList.refundAmount");
+                long minor = requireField(WholeDollars.parse(negative.substring(1)), "refundList.refundAmount")
+                        .minor();
                 requireReadable(minor > 0, "refundList.refundAmount");
                 refunds.put(id, minor);
             }

@@ -23,7 +23,8 @@ final class LinePayReplies {
 
     private static final Pattern TRANSACTION_ID = Pattern.compile("[1-9][0-9]{18}");
     private static final Pattern CODE = Pattern.compile("[0-9]{4}");
-    private static final String UNREADABLE_CODE = Unknown.unreadable("returnCode").why();
+    private static final String UNREADABLE_CODE =
+            Unknown.unreadable("returnCode").why();
 
     private LinePayReplies() {}
 

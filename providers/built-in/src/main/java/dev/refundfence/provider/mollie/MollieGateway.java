@@ -1,11 +1,11 @@
 package dev.refundfence.provider.mollie;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -150,8 +150,10 @@ final class MollieGateway extends HttpGateway {
             String path = paymentPath(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = capturedAmount(payment);
-Capture capture = captureOf(payment);
-if (capture != Capture.DONE) { return new PaymentResult(PaymentRead.Described.uncollected(captured, capture)); }
+            Capture capture = captureOf(payment);
+            if (capture == Capture.AWAITED) {
+                return new PaymentResult(PaymentRead.Described.uncollected(captured, capture));
+            }
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
             long chargedBack =
                     amountOrZero(payment, "amountChargedBack", captured).minor();
@@ -193,7 +195,8 @@ if (capture != Capture.DONE) { return new PaymentResult(PaymentRead.Described.un
                     verdict,
                     verdict == RefundCoverage.UNEXPLAINED ? total : null,
                     null,
-                    PaymentRead.Split.NONE);
+                    PaymentRead.Split.NONE,
+                    capture);
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }
@@ -210,25 +213,29 @@ if (capture != Capture.DONE) { return new PaymentResult(PaymentRead.Described.un
     }
 
     /** The captured amount, or the expected one while the money is on its way. */
-private static Money capturedAmount(Json payment) throws PaymentReadException {
+    private static Money capturedAmount(Json payment) throws PaymentReadException {
         Money amount = requireField(MollieRefund.amount(payment, "amount"), "amount");
         return switch (captureOf(payment)) {
-case AWAITED -> amount;
-case DONE -> payment.has("amountCaptured") ? amountOrZero(payment, "amountCaptured", amount) : amount;
-case ENDED -> new Money(0, amount.currency());
-};
-}
+            case AWAITED -> amount;
+            case DONE -> payment.has("amountCaptured") ? amountOrZero(payment, "amountCaptured", amount) : amount;
+            case ENDED -> new Money(0, amount.currency());
+        };
+    }
 
-private static Capture captureOf(Json payment) throws PaymentReadException {
-// Example: 60.00 of 100.00 are captured. The status is that of the other 40.00: authorized, canceled or expired.
-boolean isPartCaptured = payment.has("amountCaptured") && requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured").minor() > 0;
-return switch (payment.string("status")) {
-case "paid" -> Capture.DONE;
-case "pending" -> Capture.AWAITED;
-case "authorized" -> isPartCaptured ? Capture.DONE : Capture.AWAITED;
-case "canceled", "expired" -> isPartCaptured ? Capture.DONE : Capture.ENDED;
-case "open", "failed" -> Capture.ENDED;
-default -> throw PaymentReadException.unreadable("status");
+    private static Capture captureOf(Json payment) throws PaymentReadException {
+        // Example: 60.00 of 100.00 are captured. The status is that of the other 40.00: authorized, canceled or
+        // expired.
+        boolean isPartCaptured = payment.has("amountCaptured")
+                && requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured")
+                                .minor()
+                        > 0;
+        return switch (payment.string("status")) {
+            case "paid" -> Capture.DONE;
+            case "pending" -> Capture.AWAITED;
+            case "authorized" -> isPartCaptured ? Capture.DONE : Capture.AWAITED;
+            case "canceled", "expired" -> isPartCaptured ? Capture.DONE : Capture.ENDED;
+            case "open", "failed" -> Capture.ENDED;
+            default -> throw PaymentReadException.unreadable("status");
         };
     }
 
@@ -241,7 +248,8 @@ default -> throw PaymentReadException.unreadable("status");
     private void fetchChargebacksInto(String paymentPath, List<Dispute> disputes) throws PaymentReadException {
         Json page = fetchJson(paymentPath + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
         for (Json item : requireField(page.items("_embedded", "chargebacks"), "_embedded.chargebacks")) {
-            disputes.add(requireField(MollieRefund.parseChargeback(item, null), "chargebacks.id or chargebacks.paymentId"));
+            disputes.add(
+                    requireField(MollieRefund.parseChargeback(item, null), "chargebacks.id or chargebacks.paymentId"));
         }
         requireReadable(MollieRefund.isLastPage(page), "_links.next");
     }
@@ -251,7 +259,8 @@ default -> throw PaymentReadException.unreadable("status");
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
             Json page = fetchJson(refundsPagePath(paymentPath, from));
-            requireField(MollieRefund.parsePage(page), MollieRefund.invalidFieldOfPage(page)).forEach(refund -> refunds.add(refund.toEvent()));
+            requireField(MollieRefund.parsePage(page), MollieRefund.invalidFieldOfPage(page))
+                    .forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLastPage(page)) {
                 return true;
             }

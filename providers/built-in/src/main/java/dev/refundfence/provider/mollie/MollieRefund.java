@@ -1,6 +1,5 @@
 package dev.refundfence.provider.mollie;
 
-import java.util.stream.Stream;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Dispute;
@@ -15,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,21 +66,33 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                 json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }
 
-    
-/** The name of the first field that keeps this from being a refund; empty if there is none. */
-static String invalidField(Json json) {
-if (!json.has()) { return "body"; }
-if (!ID_PATTERN.matcher(json.string("id")).matches()) { return "id"; }
-if (!PAYMENT_ID.matcher(json.string("paymentId")).matches()) { return "paymentId"; }
-return amount(json, "amount") == null ? "amount" : "";
-}
+    /** The name of the first field that keeps this from being a refund; empty if there is none. */
+    static String invalidField(Json json) {
+        if (!json.has()) {
+            return "body";
+        }
+        if (!ID_PATTERN.matcher(json.string("id")).matches()) {
+            return "id";
+        }
+        if (!PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
+            return "paymentId";
+        }
+        return amount(json, "amount") == null ? "amount" : "";
+    }
 
-/** The name of the field to blame if {@link #parsePage} finds no refunds. */
-static String invalidFieldOfPage(Json page) {
-return "_embedded.refunds" + Stream.ofNullable(page.items("_embedded", "refunds")).flatMap(List::stream).map(MollieRefund::invalidField).filter(field -> !field.isEmpty()).findFirst().map(field -> "." + field).orElse("");
-}
+    /** The name of the field to blame if {@link #parsePage} finds no refunds. */
+    static String invalidFieldOfPage(Json page) {
+        return "_embedded.refunds"
+                + Stream.ofNullable(page.items("_embedded", "refunds"))
+                        .flatMap(List::stream)
+                        .map(MollieRefund::invalidField)
+                        .filter(field -> !field.isEmpty())
+                        .findFirst()
+                        .map(field -> "." + field)
+                        .orElse("");
+    }
 
-/** The refunds on a page of a list; null if any of it is unreadable. */
+    /** The refunds on a page of a list; null if any of it is unreadable. */
     static @Nullable List<MollieRefund> parsePage(Json page) {
         List<Json> items = page.items("_embedded", "refunds");
         if (items == null) {

@@ -150,9 +150,13 @@ final class MollieReplies {
     private static ProviderResult notSentOrUnknownResult(Replied reply) {
         NotSent rejection = rejectionBeforeProcessing(reply);
         Json body = Json.parse(reply.body());
-String field = body.has("_embedded", "refunds") ? MollieRefund.invalidFieldOfPage(body) : MollieRefund.invalidField(body);
-Unknown unknown = reply.status() < 300 && !field.isEmpty() ? Unknown.unreadable(field) : new Unknown("http_" + reply.status());
-return errorResult(rejection == null ? unknown : rejection, reply, null);
+        String field = body.has("_embedded", "refunds")
+                ? MollieRefund.invalidFieldOfPage(body)
+                : MollieRefund.invalidField(body);
+        Unknown unknown = reply.status() < 300 && !field.isEmpty()
+                ? Unknown.unreadable(field)
+                : new Unknown("http_" + reply.status());
+        return errorResult(rejection == null ? unknown : rejection, reply, null);
     }
 
     private static @Nullable NotSent rejectionBeforeProcessing(Replied reply) {

@@ -89,9 +89,10 @@ final class MollieWebhooks implements WebhookReader {
             if (chargeback != null) {
                 return new WebhookMessage.Disputed(chargeback);
             }
-        } else if (type.matches("payment\\.(paid|failed|canceled|expired)") && MollieRefund.PAYMENT_ID.matcher(named).matches()) {
-return new WebhookMessage.CaptureChanged(List.of(named));
-} else if (!type.isEmpty()) {
+        } else if (type.matches("payment\\.(paid|failed|canceled|expired)")
+                && MollieRefund.PAYMENT_ID.matcher(named).matches()) {
+            return new WebhookMessage.CaptureChanged(List.of(named));
+        } else if (!type.isEmpty()) {
             return new Ignored();
         }
         return new Authentic(ProviderEvent.unreadable(id, text));

@@ -4,12 +4,12 @@ import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class NewebPayPayment {
             throws PaymentReadException {
         Money amount = requireField(WholeDollars.parse(result.scalar("Amt")), "Amt");
         requireReadable(amount.minor() > 0, "Amt");
-requireReadable(trade.isFullyIdentifiedIn(result), "MerchantID, MerchantOrderNo or TradeNo");
+        requireReadable(trade.isFullyIdentifiedIn(result), "MerchantID, MerchantOrderNo or TradeNo");
         if (!keys.isValidCheckCode(result.string("CheckCode"), trade, WholeDollars.toDollars(amount))) {
             throw new PaymentReadException(new NotSent("the payment could not be read: its CheckCode is not valid"));
         }
@@ -63,7 +63,9 @@ requireReadable(trade.isFullyIdentifiedIn(result), "MerchantID, MerchantOrderNo 
         Progress capturing = requireField(PROGRESS_BY_CODE.get(result.scalar("CloseStatus")), "CloseStatus");
         Progress refunding = requireField(PROGRESS_BY_CODE.get(result.scalar("BackStatus")), "BackStatus");
         String status = result.scalar("TradeStatus");
-        requireReadable(status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE), "TradeStatus");
+        requireReadable(
+                status.equals(STATUS_PAID) || (status.equals(STATUS_REFUNDED) && refunding != Progress.NONE),
+                "TradeStatus");
         Capture capture = capturing == Progress.DONE ? Capture.DONE : Capture.AWAITED;
         if (refunding == Progress.NONE) {
             if (capture == Capture.AWAITED) {

@@ -27,7 +27,6 @@ final class NewebPayReplies {
 
     private static final String SUCCESS = "SUCCESS";
     private static final Pattern CODE = Pattern.compile("SUCCESS|[A-Z]{0,4}[0-9]{3,6}");
-    
 
     private NewebPayReplies() {}
 
@@ -38,7 +37,8 @@ final class NewebPayReplies {
             if (reply.status() != 200 || !CODE.matcher(code).matches()) {
                 String word = "http_" + reply.status();
                 return new ProviderResult(
-                        reply.status() == 200 ? Unknown.unreadable("Status") : new Unknown(word), new Reply(word, null, "{}"));
+                        reply.status() == 200 ? Unknown.unreadable("Status") : new Unknown(word),
+                        new Reply(word, null, "{}"));
             }
             Json result = body.object("Result");
             String evidence = body.extract("Status", "Result.Amt", "Result.MerchantOrderNo", "Result.TradeNo");

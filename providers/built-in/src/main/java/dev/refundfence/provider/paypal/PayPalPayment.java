@@ -1,10 +1,10 @@
 package dev.refundfence.provider.paypal;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -88,8 +88,9 @@ final class PayPalPayment {
                 .filter(capture -> !UNPAID_STATUSES.contains(capture.string("status")))
                 .map(capture -> capture.string("id"))
                 .toList();
-        requireReadable(order.string("id").equals(orderId)
-                && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()), "id or captures.id");
+        requireReadable(
+                order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()),
+                "id or captures.id");
         if (ids.size() != 1) {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
@@ -104,17 +105,19 @@ final class PayPalPayment {
         requireReadable(capture.string("id").equals(id), "id");
         Money amount = requireField(PayPalRefund.amount(capture, "amount"), "amount");
         return stateOf(capture) == Capture.ENDED ? new Money(0, amount.currency()) : amount;
-}
+    }
 
-private static Capture stateOf(Json capture) throws PaymentReadException {
-String status = capture.string("status");
-if (UNPAID_STATUSES.contains(status)) { return Capture.ENDED; }
-return switch (status) {
-case "PENDING" -> isHeldForDispute(capture) ? Capture.DONE : Capture.AWAITED;
-case "COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED" -> Capture.DONE;
-default -> throw PaymentReadException.unreadable("status");
-};
-}
+    private static Capture stateOf(Json capture) throws PaymentReadException {
+        String status = capture.string("status");
+        if (UNPAID_STATUSES.contains(status)) {
+            return Capture.ENDED;
+        }
+        return switch (status) {
+            case "PENDING" -> isHeldForDispute(capture) ? Capture.DONE : Capture.AWAITED;
+            case "COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED" -> Capture.DONE;
+            default -> throw PaymentReadException.unreadable("status");
+        };
+    }
 
     /** During a dispute PayPal holds the money, and shows the capture as pending. */
     private static boolean isHeldForDispute(Json capture) {
@@ -125,7 +128,9 @@ default -> throw PaymentReadException.unreadable("status");
     private PaymentRead assessCapture(Json capture) throws PaymentReadException {
         Money amount = capturedAmount(query.providerPaymentId(), capture);
         Capture state = stateOf(capture);
-if (state != Capture.DONE) { return PaymentRead.Described.uncollected(amount, state); }
+        if (state != Capture.DONE) {
+            return PaymentRead.Described.uncollected(amount, state);
+        }
         String status = capture.string("status");
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
         long minRefunded = switch (status) {
@@ -190,8 +195,9 @@ if (state != Capture.DONE) { return PaymentRead.Described.uncollected(amount, st
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
-                : requireField(PayPalRefund.parseFromOrder(
-                        parseOkBody(http, "order"), query.providerPaymentId(), query.key()), "purchase_units.payments");
+                : requireField(
+                        PayPalRefund.parseFromOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()),
+                        "purchase_units.payments");
     }
 
     /**
@@ -209,7 +215,9 @@ if (state != Capture.DONE) { return PaymentRead.Described.uncollected(amount, st
                     PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
                 Json body = parseOkBody(http, "refund");
-PayPalRefund refund = requireField(PayPalRefund.parse(body, query.providerPaymentId()), PayPalRefund.invalidField(body, query.providerPaymentId()));
+                PayPalRefund refund = requireField(
+                        PayPalRefund.parse(body, query.providerPaymentId()),
+                        PayPalRefund.invalidField(body, query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
@@ -226,14 +234,21 @@ PayPalRefund refund = requireField(PayPalRefund.parse(body, query.providerPaymen
     private void fetchAndAddDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
-        requireReadable(page.has()
-                && (page.has("items")
-                        || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())), "disputes.items");
-        requireReadable(PayPalRefund.items(page, "links").stream()
-                .noneMatch(link -> link.string("rel").equals("next")), "disputes.links");
+        requireReadable(
+                page.has()
+                        && (page.has("items")
+                                || List.of("links", "total_items", "total_pages")
+                                        .containsAll(page.fieldNames())),
+                "disputes.items");
+        requireReadable(
+                PayPalRefund.items(page, "links").stream()
+                        .noneMatch(link -> link.string("rel").equals("next")),
+                "disputes.links");
         List<Json> items = page.has("items") ? requireField(page.items("items"), "disputes.items") : List.of();
-        requireReadable(items.size() <= MAX_DISPUTES
-                && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L), "disputes.total_items");
+        requireReadable(
+                items.size() <= MAX_DISPUTES
+                        && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L),
+                "disputes.total_items");
         for (Json item : items) {
             String id = item.string("dispute_id");
             requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches(), "dispute_id");

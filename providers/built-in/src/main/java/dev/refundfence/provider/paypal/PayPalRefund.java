@@ -48,8 +48,7 @@ record PayPalRefund(
         boolean isVersion1 = json.has("amount", "total");
         Money amount = refundedAmount(json);
         String payment = captureIdOf(json).isEmpty() ? capture : captureIdOf(json);
-        if (amount == null
-                || !invalidField(json, capture).isEmpty()) {
+        if (amount == null || !invalidField(json, capture).isEmpty()) {
             return null;
         }
         // Our refunds carry our idempotency key in these fields. A refund made without them shows the payment's values
@@ -67,9 +66,9 @@ record PayPalRefund(
             default -> Status.UNKNOWN;
         };
         // ECHECK says why a refund is pending, and is not the cause of its later failure.
-String detail = json.string("status_details", "reason");
-boolean explainsStatus = status == Status.PENDING || (statusText.equals("FAILED") && !detail.equals("ECHECK"));
-String reason = explainsStatus && !detail.isEmpty() ? detail : statusText;
+        String detail = json.string("status_details", "reason");
+        boolean explainsStatus = status == Status.PENDING || (statusText.equals("FAILED") && !detail.equals("ECHECK"));
+        String reason = explainsStatus && !detail.isEmpty() ? detail : statusText;
         Money total = isVersion1
                 ? json.object("total_refunded_amount").money("value", "currency")
                 : amount(json, "seller_payable_breakdown", "total_refunded_amount");
@@ -90,20 +89,25 @@ String reason = explainsStatus && !detail.isEmpty() ? detail : statusText;
                         "create_time"));
     }
 
-    
-/** The name of the first field that keeps {@link #parse} from reading a refund; empty if there is none. */
-static String invalidField(Json json, String capture) {
-if (!json.has()) { return "body"; }
-if (!ID_PATTERN.matcher(json.string("id")).matches()) { return "id"; }
-if (refundedAmount(json) == null) { return "amount"; }
-return capture.isEmpty() && captureIdOf(json).isEmpty() ? "links" : "";
-}
+    /** The name of the first field that keeps {@link #parse} from reading a refund; empty if there is none. */
+    static String invalidField(Json json, String capture) {
+        if (!json.has()) {
+            return "body";
+        }
+        if (!ID_PATTERN.matcher(json.string("id")).matches()) {
+            return "id";
+        }
+        if (refundedAmount(json) == null) {
+            return "amount";
+        }
+        return capture.isEmpty() && captureIdOf(json).isEmpty() ? "links" : "";
+    }
 
-private static @Nullable Money refundedAmount(Json json) {
-return json.has("amount", "total") ? unsignedAmount(json.object("amount")) : amount(json, "amount");
-}
+    private static @Nullable Money refundedAmount(Json json) {
+        return json.has("amount", "total") ? unsignedAmount(json.object("amount")) : amount(json, "amount");
+    }
 
-/** Version 1 writes a refund's amount with or without a minus sign. */
+    /** Version 1 writes a refund's amount with or without a minus sign. */
     private static @Nullable Money unsignedAmount(Json amount) {
         return Json.parseMoney(amount.string("total").replaceFirst("^-", ""), amount.string("currency"));
     }

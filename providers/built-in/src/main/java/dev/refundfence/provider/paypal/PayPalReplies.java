@@ -95,8 +95,10 @@ final class PayPalReplies {
 
     static ProviderResult lookUpResult(SendRequest send, HttpResult http) {
         return ProviderResult.fromHttp(http, reply -> {
-            if (isMissing(reply)) { return errorResult(new NotFound("by its id"), reply, null); }
-// A refund without a link to its capture is assumed to be of our payment only if it has our idempotency
+            if (isMissing(reply)) {
+                return errorResult(new NotFound("by its id"), reply, null);
+            }
+            // A refund without a link to its capture is assumed to be of our payment only if it has our idempotency
             // key. Its id does not prove that, because an operator may have typed it.
             boolean hasOurKey = Json.parse(reply.body())
                     .string("custom_id")
@@ -175,10 +177,8 @@ final class PayPalReplies {
                 .collect(Collectors.joining("_"))
                 .toLowerCase(Locale.ROOT);
         String field = reply.status() < 300 ? PayPalRefund.invalidField(Json.parse(reply.body()), "") : "";
-Unknown unknown = field.isEmpty() ? new Unknown(why) : Unknown.unreadable(field);
-return errorResult(rejection == null ? unknown : rejection,
-                reply,
-                null);
+        Unknown unknown = field.isEmpty() ? new Unknown(why) : Unknown.unreadable(field);
+        return errorResult(rejection == null ? unknown : rejection, reply, null);
     }
 
     private static @Nullable PayPalRefund parseRefund(Replied reply, String assumedCapture) {

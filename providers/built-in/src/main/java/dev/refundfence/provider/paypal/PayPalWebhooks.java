@@ -146,9 +146,10 @@ final class PayPalWebhooks implements WebhookReader {
             captures = PayPalRefund.items(resource, "disputed_transactions").stream()
                     .map(disputed -> disputed.string("seller_transaction_id"))
                     .toList();
-        } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.(COMPLETED|DENIED|DECLINED)") && PayPalRefund.ID_PATTERN.matcher(resource.string("id")).matches()) {
-return new WebhookMessage.CaptureChanged(List.of(resource.string("id")));
-} else if (!type.isEmpty()) {
+        } else if (type.matches("PAYMENT\\.(CAPTURE|SALE)\\.(COMPLETED|DENIED|DECLINED)")
+                && PayPalRefund.ID_PATTERN.matcher(resource.string("id")).matches()) {
+            return new WebhookMessage.CaptureChanged(List.of(resource.string("id")));
+        } else if (!type.isEmpty()) {
             return new Ignored();
         }
         if (captures.isEmpty()

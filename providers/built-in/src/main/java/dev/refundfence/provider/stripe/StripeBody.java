@@ -139,28 +139,35 @@ record StripeBody(Json json, String text) {
                 idIn("balance_transaction"));
     }
 
-    
-/** The name of the first field that keeps this from being a refund; empty if there is none. */
-String invalidRefundField() {
-if (!json.has()) { return "body"; }
-if (!string("object").equals("refund")) { return "object"; }
-if (!ID_PATTERN.matcher(string("id")).matches()) { return "id"; }
-if (string("currency").isEmpty()) { return "currency"; }
-return json.number("amount") == null ? "amount" : "";
-}
+    /** The name of the first field that keeps this from being a refund; empty if there is none. */
+    String invalidRefundField() {
+        if (!json.has()) {
+            return "body";
+        }
+        if (!string("object").equals("refund")) {
+            return "object";
+        }
+        if (!ID_PATTERN.matcher(string("id")).matches()) {
+            return "id";
+        }
+        if (string("currency").isEmpty()) {
+            return "currency";
+        }
+        return json.number("amount") == null ? "amount" : "";
+    }
 
-private String pendingOrFailureReason() {
+    private String pendingOrFailureReason() {
         String action = string("next_action", "type");
         if (string("status").equals("requires_action") && (action.isEmpty() || action.equals("display_details"))) {
             return new BankDetailsWait(time("next_action", "display_details", "expires_at")).reason();
         }
         // The status says which reason counts. Example: a refund of 45.00 waits for funds, and is cancelled in the
-// Dashboard. It may keep its pending_reason, but no top-up may send it again.
-String code = switch (string("status")) {
-case "pending" -> string("pending_reason");
-case "failed", "canceled" -> string("failure_reason");
-default -> "";
-};
+        // Dashboard. It may keep its pending_reason, but no top-up may send it again.
+        String code = switch (string("status")) {
+            case "pending" -> string("pending_reason");
+            case "failed", "canceled" -> string("failure_reason");
+            default -> "";
+        };
         return Truncate.code(code.isEmpty() ? string("status") : code);
     }
 

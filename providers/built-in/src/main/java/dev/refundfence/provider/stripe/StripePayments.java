@@ -1,11 +1,11 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.NeverSent;
@@ -178,10 +178,12 @@ final class StripePayments {
         StripeBody payment = fetchPayment();
         Money captured = capturedAmount(payment);
         Capture capture = captureOf(payment);
-if (capture != Capture.DONE || captured.minor() == 0) { return PaymentRead.Described.uncollected(captured, capture); }
+        if (capture != Capture.DONE || captured.minor() == 0) {
+            return PaymentRead.Described.uncollected(captured, capture);
+        }
         StripeBody charge = chargeOf(payment);
         requireReadable(charge.json().has(), LATEST_CHARGE_FIELD);
-long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
+        long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
         if (requireField(charge.booleanField("disputed"), "disputed")) {
             fetchAndAddDisputes();
         }
@@ -204,37 +206,44 @@ long refunded = readRefundedTotalAndSetHint(charge, captured.currency());
     }
 
     /** The captured amount, or the expected one while the money is on its way. */
-private Money capturedAmount(StripeBody payment) throws PaymentReadException {
-Capture capture = captureOf(payment);
-String received = StripeRequest.isChargeId(paymentId) ? "amount_captured" : "amount_received";
-String field = capture == Capture.AWAITED ? "amount" : received;
-long wire = capture == Capture.ENDED ? 0 : requireField(payment.nonNegativeNumber(field), field);
-return requireField(StripeAmounts.fromWire(wire, payment.string("currency")), "currency");
-}
+    private Money capturedAmount(StripeBody payment) throws PaymentReadException {
+        Capture capture = captureOf(payment);
+        String received = StripeRequest.isChargeId(paymentId) ? "amount_captured" : "amount_received";
+        String field = capture == Capture.AWAITED ? "amount" : received;
+        long wire = capture == Capture.ENDED ? 0 : requireField(payment.nonNegativeNumber(field), field);
+        return requireField(StripeAmounts.fromWire(wire, payment.string("currency")), "currency");
+    }
 
-private Capture captureOf(StripeBody payment) throws PaymentReadException {
-if (StripeRequest.isChargeId(paymentId)) { return captureOfCharge(payment); }
-// Example: 60.00 of 100.00 are captured, and the intent stays in requires_capture for the rest.
-if (requireField(payment.nonNegativeNumber("amount_received"), "amount_received") > 0) { return Capture.DONE; }
-return switch (payment.string("status")) {
-case "processing", "requires_capture" -> Capture.AWAITED;
-case "requires_payment_method", "requires_confirmation", "requires_action", "canceled" -> Capture.ENDED;
-default -> Capture.DONE;
-};
-}
+    private Capture captureOf(StripeBody payment) throws PaymentReadException {
+        if (StripeRequest.isChargeId(paymentId)) {
+            return captureOfCharge(payment);
+        }
+        // Example: 60.00 of 100.00 are captured, and the intent stays in requires_capture for the rest.
+        if (requireField(payment.nonNegativeNumber("amount_received"), "amount_received") > 0) {
+            return Capture.DONE;
+        }
+        return switch (payment.string("status")) {
+            case "processing", "requires_capture" -> Capture.AWAITED;
+            case "requires_payment_method", "requires_confirmation", "requires_action", "canceled" -> Capture.ENDED;
+            default -> Capture.DONE;
+        };
+    }
 
-// The status decides, because a bank debit's charge may show a captured amount while it is pending, or after it has failed.
-private static Capture captureOfCharge(StripeBody charge) throws PaymentReadException {
-return switch (charge.string("status")) {
-case "pending" -> Capture.AWAITED;
-case "failed" -> Capture.ENDED;
-case "succeeded" -> {
-if (!Objects.equals(charge.booleanField("captured"), false)) { yield Capture.DONE; }
-yield Objects.equals(charge.booleanField("refunded"), true) ? Capture.ENDED : Capture.AWAITED;
-}
-default -> throw PaymentReadException.unreadable("status");
-};
-}
+    // The status decides, because a bank debit's charge may show a captured amount while it is pending, or after it has
+    // failed.
+    private static Capture captureOfCharge(StripeBody charge) throws PaymentReadException {
+        return switch (charge.string("status")) {
+            case "pending" -> Capture.AWAITED;
+            case "failed" -> Capture.ENDED;
+            case "succeeded" -> {
+                if (!Objects.equals(charge.booleanField("captured"), false)) {
+                    yield Capture.DONE;
+                }
+                yield Objects.equals(charge.booleanField("refunded"), true) ? Capture.ENDED : Capture.AWAITED;
+            }
+            default -> throw PaymentReadException.unreadable("status");
+        };
+    }
 
     private static Split splitOf(StripeBody payment, StripeBody charge) {
         // A charge that was made with the old parameter "destination" may name only its transfer.
@@ -254,14 +263,14 @@ default -> throw PaymentReadException.unreadable("status");
      */
     private long readRefundedTotalAndSetHint(StripeBody charge, String currency) throws PaymentReadException {
         long refunded = requireField(charge.nonNegativeNumber("amount_refunded"), "amount_refunded");
-        requireReadable(
-                charge.nonNegativeNumber("amount") != null, "amount");
-requireReadable( charge.nonNegativeNumber("amount_captured") != null, "amount_captured");
+        requireReadable(charge.nonNegativeNumber("amount") != null, "amount");
+        requireReadable(charge.nonNegativeNumber("amount_captured") != null, "amount_captured");
         Money total = StripeAmounts.fromWire(refunded, currency);
         // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
         // which leaves the refundable balance alone and only makes it read the payment again.
-        boolean isTotalTrusted =
-                !requireField(charge.booleanField("disputed"), "disputed") && total != null && charge.uncapturedAmount() == 0;
+        boolean isTotalTrusted = !requireField(charge.booleanField("disputed"), "disputed")
+                && total != null
+                && charge.uncapturedAmount() == 0;
         refundedTotalHint = new PaymentHint(List.of(paymentId), isTotalTrusted ? total : new Money(0, currency));
         return refunded;
     }
@@ -327,7 +336,8 @@ requireReadable( charge.nonNegativeNumber("amount_captured") != null, "amount_ca
         if (refunded > 0) {
             StripeBody later = chargeOf(fetchPayment());
             isListBelowTotal = listedSum < readRefundedTotalAndSetHint(later, currency);
-            if (requireField(later.booleanField("disputed"), "disputed") && !requireField(charge.booleanField("disputed"), "disputed")) {
+            if (requireField(later.booleanField("disputed"), "disputed")
+                    && !requireField(charge.booleanField("disputed"), "disputed")) {
                 fetchAndAddDisputes();
             }
             // The refunded total is also unchanged if a listed refund has since failed and a new one has its amount. So
@@ -384,7 +394,8 @@ requireReadable( charge.nonNegativeNumber("amount_captured") != null, "amount_ca
         for (int pages = 0; pages < maxPages; pages++) {
             StripeBody page = fetch(refundsPagePath(last), "Refunds");
             for (StripeBody item : requireField(page.items(), "refunds.data")) {
-                last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField()).id());
+                last = Optional.of(requireField(item.parseRefund(), "refunds." + item.invalidRefundField())
+                        .id());
                 listedRefunds.add(item);
             }
             if (page.isLastPage()) {

@@ -72,16 +72,19 @@ final class StripeReplies {
     }
 
     /** Only here does a 404 speak of the refund. In reply to a list, it speaks of the payment. */
-static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
-ProviderResult result = lookUpResult(send, http);
-return http instanceof Replied reply && isMissing(reply) ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), result.reply()) : result;
-}
+    static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
+        ProviderResult result = lookUpResult(send, http);
+        return http instanceof Replied reply && isMissing(reply)
+                ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), result.reply())
+                : result;
+    }
 
-private static boolean isMissing(Replied reply) {
-return reply.status() == 404 && StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("resource_missing");
-}
+    private static boolean isMissing(Replied reply) {
+        return reply.status() == 404
+                && StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("resource_missing");
+    }
 
-/** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
+    /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object) {
         return toEvent(id, object, object.paymentHint());
     }
@@ -112,13 +115,14 @@ return reply.status() == 404 && StripeRefusals.errorCode(StripeBody.parse(reply.
         StripeBody body = StripeBody.parse(reply.body());
         String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
-            case 200 -> body.parseRefund() == null ? new ProviderResult(Unknown.unreadable(body.invalidRefundField()), null) : ProviderResult.fromFoundRefund(id, toEvent(id, body));
+            case 200 ->
+                body.parseRefund() == null
+                        ? new ProviderResult(Unknown.unreadable(body.invalidRefundField()), null)
+                        : ProviderResult.fromFoundRefund(id, toEvent(id, body));
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
-                        isMissing(reply)
-                                ? new ProviderOutcome.NotFound("by its id")
-                                : unknownOutcome(reply, code),
+                        isMissing(reply) ? new ProviderOutcome.NotFound("by its id") : unknownOutcome(reply, code),
                         null);
         };
     }
@@ -144,7 +148,8 @@ return reply.status() == 404 && StripeRefusals.errorCode(StripeBody.parse(reply.
             StripeRefund refund = item.parseRefund();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS), refund == null ? item.invalidRefundField() : "amount or currency");
+                return RefundListSearch.Page.unreadable(
+                        body.toReply(LISTED_STATUS), refund == null ? item.invalidRefundField() : "amount or currency");
             }
             refunds.add(new ListedRefund(
                     refund.id(),

@@ -93,9 +93,10 @@ final class StripeWebhooks implements WebhookReader {
 
     /** Parses an authenticated Stripe event: a snapshot event, which has the whole object, or a thin one, which has only its id. */
     static final class StripeEvents {
-        private static final Pattern CAPTURE_EVENTS = Pattern.compile("payment_intent\\.(succeeded|payment_failed|canceled)|charge\\.(succeeded|captured|failed|expired)");
+        private static final Pattern CAPTURE_EVENTS = Pattern.compile(
+                "payment_intent\\.(succeeded|payment_failed|canceled)|charge\\.(succeeded|captured|failed|expired)");
 
-private StripeEvents() {}
+        private StripeEvents() {}
 
         static WebhookMessage read(String account, String text) {
             StripeBody event = StripeBody.parse(text);
@@ -118,7 +119,9 @@ private StripeEvents() {}
             if (hint != null && !hint.providerPaymentIds().isEmpty()) {
                 return new WebhookMessage.Hinted(hint);
             }
-            if (!aboutRefund) { return CAPTURE_EVENTS.matcher(type).matches() ? captureMessage(event) : new WebhookMessage.Ignored(); }
+            if (!aboutRefund) {
+                return CAPTURE_EVENTS.matcher(type).matches() ? captureMessage(event) : new WebhookMessage.Ignored();
+            }
             // A thin event has only its object's id. For charge.refunded that is a charge's id, by which most payments
             // cannot be found, as they are stored under their payment intent. So that event is stored as unreadable.
             String relatedId = event.string("related_object", "id");
@@ -128,12 +131,15 @@ private StripeEvents() {}
         }
 
         private static WebhookMessage captureMessage(StripeBody event) {
-StripeBody object = event.eventObject();
-List<String> ids = Stream.of(object.string("id"), object.idIn("payment_intent"), event.string("related_object", "id")).filter(StripeRequest::isPaymentId).toList();
-return ids.isEmpty() ? new WebhookMessage.Ignored() : new WebhookMessage.CaptureChanged(ids);
-}
+            StripeBody object = event.eventObject();
+            List<String> ids = Stream.of(
+                            object.string("id"), object.idIn("payment_intent"), event.string("related_object", "id"))
+                    .filter(StripeRequest::isPaymentId)
+                    .toList();
+            return ids.isEmpty() ? new WebhookMessage.Ignored() : new WebhookMessage.CaptureChanged(ids);
+        }
 
-private static WebhookMessage disputeMessage(StripeBody event, WebhookMessage unreadable) {
+        private static WebhookMessage disputeMessage(StripeBody event, WebhookMessage unreadable) {
             StripeBody object = event.eventObject();
             Dispute dispute = object.dispute(event.createdAt());
             if (dispute != null) {

@@ -74,7 +74,7 @@ final class TapPayReplies {
         String currency = body.has("currency") ? body.string("currency") : WholeDollars.TWD;
         if (!REFUND_ID.matcher(id).matches() || amount == null || !Money.isCurrency(currency)) {
             String field = amount == null ? "refund_amount" : Money.isCurrency(currency) ? "refund_id" : "currency";
-return new ProviderResult(Unknown.unreadable(field), new Reply("0", null, evidence));
+            return new ProviderResult(Unknown.unreadable(field), new Reply("0", null, evidence));
         }
         if (!currency.equals(WholeDollars.TWD)) {
             return new ProviderResult(

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.fake.FakeEcPay;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;

@@ -149,7 +149,10 @@ class LedgerRepliesTest {
     void an_entry_that_lacks_a_field_proves_nothing(String field) {
         String body = entry("OK", 1500).replace("\"" + field + "\"", "\"x\"");
 
-        assertThat(sent(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @ParameterizedTest
@@ -165,8 +168,14 @@ class LedgerRepliesTest {
                 "{} {}"
             })
     void a_body_that_is_no_entry_proves_nothing(String body) {
-        assertThat(sent(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
-        assertThat(lookedUp(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(lookedUp(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @ParameterizedTest
@@ -174,7 +183,10 @@ class LedgerRepliesTest {
     void an_amount_that_is_no_whole_number_proves_nothing(String amount) {
         String body = entry("OK", 1500).replace("\"refunded_minor\":1500", "\"refunded_minor\":" + amount);
 
-        assertThat(sent(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeLinePay;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -17,7 +18,6 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.testkit.RawServer;

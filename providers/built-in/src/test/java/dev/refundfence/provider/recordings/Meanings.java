@@ -1,7 +1,7 @@
 package dev.refundfence.provider.recordings;
 
-import dev.refundfence.provider.Capture;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -79,8 +79,12 @@ final class Meanings {
 
     private static String of(PaymentRead.Described shown, PaymentResult result) {
         RefundedTotal total = shown.total();
-        if (shown.capture() != Capture.DONE) { return payment(new Money(0, shown.captured().currency()), total == null ? 0 : total.minor()); }
-if (total != null) { return payment(shown.captured(), total.minor()); }
+        if (shown.capture() != Capture.DONE) {
+            return payment(new Money(0, shown.captured().currency()), total == null ? 0 : total.minor());
+        }
+        if (total != null) {
+            return payment(shown.captured(), total.minor());
+        }
         if (shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
             return UNKNOWN + "its refunds are unexplained";
         }
@@ -115,6 +119,8 @@ if (total != null) { return payment(shown.captured(), total.minor()); }
             case WebhookMessage.Disputed(Dispute dispute) ->
                 dispute.providerPaymentIds() + dispute(dispute.status(), String.valueOf(dispute.amount()));
             case WebhookMessage.Uncollected uncollected -> "never collected: " + uncollected.providerPaymentId();
+            // It says nothing about a refund.
+            case WebhookMessage.CaptureChanged changed -> IGNORED;
             // With a warning, its signature was not valid.
             case WebhookMessage.Ignored ignored when ignored.equals(new WebhookMessage.Ignored()) -> IGNORED;
             default -> UNKNOWN + message;

@@ -1,6 +1,5 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.ProviderOutcome;
 import static dev.refundfence.provider.stripe.StripeSends.PROVIDER_KEY;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.refund;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
 import dev.refundfence.provider.ProviderOutcome.Mismatch;
 import dev.refundfence.provider.ProviderOutcome.NotFound;
@@ -86,7 +86,10 @@ class StripeListingTest {
                 "{\"data\":[],\"has_more\":false}"
             })
     void a_page_that_cannot_be_read_says_nothing(String broken) {
-        assertThat(read(broken).outcome()).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(read(broken).outcome())
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test

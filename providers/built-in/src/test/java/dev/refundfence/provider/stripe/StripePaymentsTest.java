@@ -1,6 +1,5 @@
 package dev.refundfence.provider.stripe;
 
-import dev.refundfence.provider.Capture;
 import static dev.refundfence.provider.stripe.StripeSends.error;
 import static dev.refundfence.provider.stripe.StripeSends.page;
 import static dev.refundfence.provider.stripe.StripeSends.sendRequest;
@@ -8,6 +7,7 @@ import static dev.refundfence.provider.testkit.RawServer.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.PaymentQuery;
@@ -41,16 +41,27 @@ class StripePaymentsTest extends ScriptedPayment {
     }
 
     @ParameterizedTest
-@CsvSource({"pending, true, false, AWAITED, 9000", "failed, true, false, ENDED, 0", "succeeded, false, false, AWAITED, 9000", "succeeded, false, true, ENDED, 0", "succeeded, true, false, DONE, 9000"})
-void the_status_of_a_charge_outvotes_its_captured_amount(String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
+    @CsvSource({
+        "pending, true, false, AWAITED, 9000",
+        "failed, true, false, ENDED, 0",
+        "succeeded, false, false, AWAITED, 9000",
+        "succeeded, false, true, ENDED, 0",
+        "succeeded, true, false, DONE, 9000"
+    })
+    void the_status_of_a_charge_outvotes_its_captured_amount(
+            String status, boolean captured, boolean refunded, Capture capture, long minor) throws Exception {
         String charge = """
             {"id":"py_1","payment_intent":null,"status":"%s","captured":%s,"refunded":%s,"amount":9000,\
             "amount_captured":9000,"amount_refunded":0,"disputed":false,"currency":"eur"}""".formatted(status, captured, refunded);
-var query = new PaymentQuery("stripe", "", "py_1", new Money(1, "EUR"), null, 0L);
+        var query = new PaymentQuery("stripe", "", "py_1", new Money(1, "EUR"), null, 0L);
 
-assertThat(shown(StripePayments.read(query, 2, answering(charge))).capture()).isEqualTo(capture);
-assertThat(StripePayments.findPayment("py_1", answering(charge)).captured().minor()).isEqualTo(minor);
-}
+        assertThat(shown(StripePayments.read(query, 2, answering(charge))).capture())
+                .isEqualTo(capture);
+        assertThat(StripePayments.findPayment("py_1", answering(charge))
+                        .captured()
+                        .minor())
+                .isEqualTo(minor);
+    }
 
     @Test
     void a_total_that_agrees_with_our_books_hides_no_refund() {

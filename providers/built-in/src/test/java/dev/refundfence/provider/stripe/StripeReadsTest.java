@@ -22,7 +22,9 @@ class StripeReadsTest extends ScriptedPayment {
     @CsvSource({"pi_1, pi_2", "amount_received, x", "eur, x", "latest_charge, x", "amount_refunded, x", "disputed, x"})
     void a_reply_that_lacks_something_is_no_answer(String text, String replacement) {
         assertThat(notSent(read(0, intent(9000, 0, false).replace(text, replacement))))
-                .extracting(NotSent::why).asString().matches("the payment could not be read: unreadable_answer: [a-z_.]+");
+                .extracting(NotSent::why)
+                .asString()
+                .matches("the payment could not be read: unreadable_answer: [a-z_.]+");
     }
 
     @Test

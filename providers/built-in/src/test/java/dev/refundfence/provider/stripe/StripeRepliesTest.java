@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
@@ -99,6 +100,32 @@ class StripeRepliesTest {
                 .isEqualTo(hint ? new PaymentHint(List.of("pi_1", "ch_1"), null) : null);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "canceled, pending_reason, canceled,",
+        "failed, pending_reason, failed,",
+        "canceled, failure_reason, insufficient_funds, REFUSAL_UNCLEAR",
+        "failed, failure_reason, insufficient_funds, INSUFFICIENT_BALANCE"
+    })
+    void only_a_refund_that_failed_for_lack_of_funds_waits_for_a_top_up(
+            String status, String field, String code, ReviewReason review) {
+        assertThat(sent(
+                        200,
+                        Json.parse(refund(status))
+                                .with(field, "insufficient_funds")
+                                .toJson()))
+                .isEqualTo(new Failed("re_1", code, review));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"object", "id", "amount"})
+    void an_unreadable_answer_names_the_field_and_not_its_value(String field) {
+        assertThat(sent(
+                        200,
+                        Json.parse(refund("pending")).with(field, "Ann Miller").toJson()))
+                .isEqualTo(new Unknown("unreadable_answer: " + field));
+    }
+
     @Test
     void a_reason_is_passed_on() {
         assertThat(sent(200, refund("pending").replace("\"created\"", "\"pending_reason\":\"charge_pending\",\"c\"")))
@@ -180,7 +207,10 @@ class StripeRepliesTest {
                 "{\"object\":\"refund\",\"id\":\"re_1\""
             })
     void an_answer_that_cannot_be_read_is_unknown(String body) {
-        assertThat(sent(200, body)).extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+        assertThat(sent(200, body))
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test
@@ -188,15 +218,21 @@ class StripeRepliesTest {
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(255))))
                 .isInstanceOf(Succeeded.class);
         assertThat(sent(200, refund("succeeded").replace("re_1", "r".repeat(256))))
-                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test
     void an_amount_that_is_no_whole_number_is_not_read() {
         assertThat(sent(200, refund("succeeded").replace("1500", "\"1500\"")))
-                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
         assertThat(sent(200, refund("succeeded").replace("1500", "1500.0")))
-                .extracting(ProviderOutcome::text).asString().matches("unknown: unreadable_answer: [a-z_ ]+");
+                .extracting(ProviderOutcome::text)
+                .asString()
+                .matches("unknown: unreadable_answer: [a-z_ ]+");
     }
 
     @Test

@@ -167,7 +167,7 @@ class StripeWebhooksTest {
         assertThat(StripeEvents.read("acct_1/test", body(type, charge(authorised, refunded, ""))))
                 .isEqualTo(
                         total == null
-                                ? new WebhookMessage.Ignored()
+                                ? new WebhookMessage.CaptureChanged(List.of("ch_1", "pi_1"))
                                 : new WebhookMessage.Hinted(hint(new Money(total, "EUR"))));
     }
 

@@ -1,0 +1,22 @@
+package dev.refundfence.provider.paypal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.Json;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PayPalRefundTest {
+
+    @ParameterizedTest
+    @CsvSource({"PENDING, echeck", "FAILED, failed", "CANCELLED, cancelled"})
+    void the_reason_of_a_wait_is_not_the_cause_of_a_failure(String status, String reason) {
+        Json refund = Json.parse("""
+            {"id":"R1","amount":{"value":"5.00","currency_code":"EUR"},"status_details":{"reason":"ECHECK"}}""");
+
+        assertThat(PayPalRefund.parse(refund.with("status", status), "C1")
+                        .parsed()
+                        .reason())
+                .isEqualTo(reason);
+    }
+}
