@@ -231,7 +231,7 @@ class RefundsController {
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
-                        "a worker is processing it, or it is in review, where only operators can end it; try again after Retry-After",
+                        "a worker is processing it, or it may have been paid in another way; try again after Retry-After",
                         busy.retryAfter());
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");

@@ -8,7 +8,7 @@ public enum Cancellation {
     ALREADY_BEGUN,
     /** The refund already has an outcome other than cancelled, such as succeeded or failed. */
     ALREADY_CLOSED,
-    /** The service is processing the refund right now, or it is in manual review. Nothing was changed; try again in a few seconds. */
+    /** The service is processing the refund right now, or it may be paid already. Nothing was changed; try again in a few seconds. */
     IN_PROGRESS,
     /**
      * This caller has no refund with that key. The cancellation is not remembered, so a delayed request for that refund is still accepted.

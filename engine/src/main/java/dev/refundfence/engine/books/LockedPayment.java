@@ -440,7 +440,8 @@ public final class LockedPayment {
 
     /** The provider has said that the customer's money has arrived, or will not. */
     public void noteCaptureChanged() {
-        note(Change.CAPTURE);
+        // A worker that is reading the payment now is not woken, so it must read again.
+PaymentReads.invalidateRunningReads(this); note(Change.CAPTURE);
     }
 
     private void beforeCommit() {

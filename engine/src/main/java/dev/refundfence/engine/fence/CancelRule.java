@@ -1,5 +1,8 @@
 package dev.refundfence.engine.fence;
 
+import java.util.Collections;
+import java.util.List;
+import dev.refundfence.engine.types.Resolution;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.engine.books.rules.Outflow;
@@ -24,11 +27,17 @@ public final class CancelRule {
                 && refund.facts().trust().allowsCancel();
     }
 
-    /** An unsent refund in review may be paid all the same: by a bank transfer that awaits its approval, or by the caller's old system. */
+    /**
+     * An unsent refund in review may be paid all the same. For example, an operator has found that a dashboard refund paid its 30.00, and
+     * awaits the approval. Told "cancelled", the caller might give a voucher on top.
+     */
     private static boolean isUnpaidInReview(LockedRefund refund) {
         return refund.state() == RefundState.MANUAL_REVIEW
-                && refund.outflows().stream().noneMatch(Outflow::lowersBalance);
+                && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
+                && Collections.disjoint(refund.unrejectedProposals(),
+                        List.of(Resolution.ALREADY_PAID, Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY));
     }
+
 
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {

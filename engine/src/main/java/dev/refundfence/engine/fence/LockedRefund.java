@@ -1,5 +1,8 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.ProposalKind;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -180,7 +183,14 @@ public final class LockedRefund {
                 .fetch(Outflows::toOutflow);
     }
 
-    boolean hasOutflows() {
+    /** What operators have proposed in the refund's present review, and neither applied nor rejected. */
+List<ProposalKind> unrejectedProposals() {
+ return sql.select(REVIEW_RESOLUTIONS.RESOLUTION).from(REVIEW_RESOLUTIONS)
+ .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.ATTEMPT.eq(row.getAttempt()))
+ .and(REVIEW_RESOLUTIONS.STATUS.in(ProposalStatus.WAITING, ProposalStatus.OUTDATED)).fetch(REVIEW_RESOLUTIONS.RESOLUTION);
+}
+
+boolean hasOutflows() {
         return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_payment"), isOwnOutflow());
     }
 

@@ -97,7 +97,7 @@ public final class WakeUps implements PaymentListener {
                 case DISPUTED -> !disputed;
                 case OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, REFUNDED_OUTSIDE ->
                     !SendRules.stopsByBooks(sameDebt).contains(reason);
-                case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS -> isRegisteredAnew || changes.contains(Change.PAID_OUT);
+                case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS, OTHER_REFUND_PENDING -> isRegisteredAnew || changes.contains(Change.PAID_OUT);
                 case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(Change.CAPTURE);
                 case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED -> isRegisteredAnew;
                 // Also CAPTURED_LESS and CAPTURED_MORE: a caller that gave the payment in euros for cents has probably
@@ -127,21 +127,18 @@ public final class WakeUps implements PaymentListener {
                                     .filter(RefundHistory.Claim::endedInReview)
                                     .count()
                             <= MAX_REVIEWS_ENDED_UNASKED
-                    && !mayOperatorsPayItAnotherWay(refund, sameDebt)) {
+                    && !mayBePaidAnotherWay(refund, sameDebt)) {
                 new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed").resumeStoppedCall();
             }
         }
 
-        private boolean mayOperatorsPayItAnotherWay(LockedRefund refund, SameDebt sameDebt) {
-            return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty()
+        private boolean mayBePaidAnotherWay(LockedRefund refund, SameDebt sameDebt) {
+            return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty() || sameDebt.mayRepeatUnpaidRefundAfterFailover()
                     // Operators who have mistyped a transfer of 30.00 dismiss it, and then record the right one.
                     || books.outflows().stream()
                             .anyMatch(outflow -> outflow.kind() == OutflowKind.TRANSFER && !outflow.lowersBalance())
-                    || payment.sql.fetchExists(
-                            REVIEW_RESOLUTIONS,
-                            REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
-                            REVIEW_RESOLUTIONS.ATTEMPT.eq(refund.row.getAttempt()),
-                            REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING));
+                    // A proposal lapses when the facts change, but its author may know of a voucher.
+|| !refund.unrejectedProposals().isEmpty();
         }
     }
 

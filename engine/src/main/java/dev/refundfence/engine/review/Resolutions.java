@@ -271,21 +271,19 @@ public final class Resolutions {
                         }
                     }
                     if (stored.isAwaitingApproval()) {
-                        closeUnapplied(locked, stored, ProposalStatus.REJECTED);
+                        stored.closeWithStatus(ProposalStatus.REJECTED);
+// The proposal has kept its refund in review, although the cause may be gone.
+locked.rows().lockPayment().note(Change.RECORDS);
                         stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
                 });
     }
 
-    private static void closeUnapplied(LockedSubject locked, ProposedResolution stored, ProposalStatus status) {
-        stored.closeWithStatus(status);
-        // The proposal has kept its refund in review, although the review's cause may be gone.
-        locked.rows().lockPayment().note(Change.RECORDS);
-    }
+
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
-        closeUnapplied(locked, stored, ProposalStatus.OUTDATED);
+        stored.closeWithStatus(ProposalStatus.OUTDATED);
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.StoreFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -61,7 +63,7 @@ class WakeUpsTest extends ReadablePayment {
     @Test
     void a_waiting_proposal_keeps_the_review_until_it_is_rejected() {
         long job = inReviewBesideDashboardRefund(3_000);
-        long proposal = proposeBothOwed(job);
+        long proposal = propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
         lastRefundComesBack();
         assertThat(state(job)).isEqualTo("manual_review");
@@ -70,8 +72,43 @@ class WakeUpsTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("succeeded");
     }
 
-    @Test
-    void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
+    @Test void approving_a_proposal_that_has_lapsed_does_not_send_its_refund() {
+ long job = inReviewBesideDashboardRefund(8_000);
+ long proposal = propose(job, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
+ lastRefundComesBack();
+
+ assertThat(store.approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
+ store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
+
+ assertThat(state(job)).isEqualTo("manual_review");
+}
+
+@Test void earlier_goodwill_by_an_operator_does_not_keep_a_review() {
+ turn(books.askAsOperator(500));
+ long job = inReviewBesideDashboardRefund(3_000);
+
+ lastRefundComesBack();
+
+ assertThat(turn(job)).isEqualTo("succeeded");
+}
+
+@Test void a_read_that_the_webhook_of_the_capture_has_overtaken_is_repeated() {
+ long job = books.accept(3_000);
+ duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
+
+ turn(job);
+
+ assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
+}
+
+@Test void a_refund_that_an_operator_has_found_paid_is_not_cancelled() {
+ long job = inReviewBesideDashboardRefund(3_000);
+ propose(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
+
+ assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+}
+
+@Test void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
         long job = inReviewBesideDashboardRefund(3_000);
         books.askAsOperator(3_000);
 
@@ -155,7 +192,7 @@ class WakeUpsTest extends ReadablePayment {
         var old = provider.make(null, 100);
         old.madeBy = Instant.parse("2020-01-01T00:00:00Z");
         assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
-        proposeBothOwed(job);
+        propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
 
@@ -164,10 +201,10 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_whose_transfer_awaits_approval_is_not_cancelled() {
+    void a_refund_whose_transfer_still_counts_is_not_cancelled() {
         long job = books.accept(3_000);
         putInReview(job);
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        books.resolutions.reject(propose(job, Resolution.PAID_ANOTHER_WAY, Proposal.Details.NONE), "unsure", "bob");
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
     }
@@ -187,8 +224,7 @@ class WakeUpsTest extends ReadablePayment {
         books.lookUp();
     }
 
-    private long proposeBothOwed(long job) {
-        var proposal = store.proposal(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
+    private long propose(long job, Resolution resolution, Proposal.Details details) { var proposal = store.proposal(job, resolution, details);
         return ((ResolutionAnswer.AwaitingApproval)
                         books.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE))
                 .id();

@@ -10,7 +10,7 @@ public sealed interface CancelAnswer {
     /** Too late: a request to pay the refund may have reached the provider. */
     record AlreadyBegun(RefundStatus status) implements CancelAnswer {}
 
-    /** A worker is processing the refund, or it is in manual review. Try again after {@code retryAfter}; zero means at once. */
+    /** A worker is processing the refund, or it may be paid already. Try again after {@code retryAfter}; zero means at once. */
     record InProgress(Duration retryAfter) implements CancelAnswer {}
 
     /** The refund has already ended, and not by a cancellation. */

@@ -13,7 +13,7 @@ public enum RefundState implements LowerCaseEnum {
     SUCCEEDED,
     /** The provider has not paid and never will, or we refused the caller's request. Only operators can change this state. */
     FAILED,
-    /** An operator must decide what happens to it. Lasts until that decision, a new report from the provider, or a cancel. */
+    /** An operator must decide what happens to it. Lasts until that decision, news about it or its payment, or a cancel. */
     MANUAL_REVIEW,
     /** It had succeeded, and the money came back. Only operators can change this. */
     RETURNED,

@@ -98,7 +98,7 @@ public interface RefundWorkflow {
         /** Too late: a request to pay the refund may have reached the provider. */
         public static final String ALREADY_BEGUN = "already_begun";
 
-        /** A worker is processing the refund, or it is in manual review. Try again later. */
+        /** A worker is processing the refund, or it may be paid already. Try again later. */
         public static final String IN_PROGRESS = "in_progress";
 
         /** The refund has already ended, and not by a cancellation. */
