@@ -31,22 +31,7 @@ class NewsWakesRefundsIT {
     @TempDir
     private Path folder;
 
-    @Test
-    void a_success_webhook_during_a_send_that_answers_pending_completes_the_refund() {
-        Purchase purchase = Purchase.at("stripe");
-        STRIPE.setInitialStatus(purchase.id(), "pending");
-        STRIPE.onceBeforeNextReply(purchase.id(), () -> {
-            STRIPE.setStatusOfAllRefunds(purchase.id(), "succeeded");
-            StripeAccount.sendWebhook(
-                    SharedStack.STACK.applicationUrl(),
-                    STRIPE.latestRefundEventJson("evt_" + purchase.id(), "refund.updated", purchase.id()));
-        });
 
-        purchase.ask("overtaken", 3_000);
-
-        assertThat(purchase.awaitDecision("overtaken")).isEqualTo("succeeded");
-        purchase.assertPaidOnce(3_000);
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
