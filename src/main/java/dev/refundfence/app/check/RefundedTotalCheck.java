@@ -8,6 +8,7 @@ import dev.refundfence.app.check.Finding.Promise;
 import dev.refundfence.app.check.Finding.Verdict;
 import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -94,7 +95,7 @@ public final class RefundedTotalCheck {
                     Promise.AMOUNTS,
                     BROKEN,
                     "The provider shows the payment as " + shown + ", not as " + captured + ". Check --captured.");
-        } else if (before.capture() != RefundedTotal.Capture.DONE || before.pending()) {
+        } else if (before.capture() != Capture.DONE || before.pending()) {
             setFinding(
                     Promise.AMOUNTS,
                     NOT_CHECKABLE,

@@ -24,6 +24,7 @@ import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Comparator;
@@ -258,8 +259,11 @@ record RefundView(
                 Objects.requireNonNullElse(refund().movedCurrency(), refund().currency()));
     }
 
-    /** Whether the provider has accepted this refund and not finished it. */
+    /** Whether the provider has accepted this refund, still knows it, and has not finished it. */
     boolean isPending() {
+        if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) {
+            return false;
+        }
         // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
         // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with
         // "pending".
@@ -296,6 +300,15 @@ record RefundView(
                 || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))
                 || details.evidence().stream()
                         .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
+    }
+
+    /** Whether the provider has refused the refund, which is sent again once its payment is captured. */
+    boolean isRefusedUntilCapture() {
+        return state() == RefundState.READY
+                && StopReason.NOT_CAPTURED.word().equals(details.stopReason())
+                && refusal() != null
+                && !mayHaveLostSend
+                && !hasUnreversedOutflow(OutflowKind.REFUND);
     }
 
     private Stream<Claim> sends() {

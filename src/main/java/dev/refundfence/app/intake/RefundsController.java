@@ -213,7 +213,7 @@ class RefundsController {
 
     /**
      * Cancels a refund that was never sent to its provider, not even unsuccessfully. It is refused if a database failover may have lost the
-     * record of such a send. Only operators can end a refund in review.
+     * record of such a send. A refund in review can be cancelled too.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
@@ -231,7 +231,7 @@ class RefundsController {
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
-                        "a worker is processing it, or it is in review, where only operators can end it; try again after Retry-After",
+                        "a worker is processing it, or it may have been paid in another way; try again after Retry-After",
                         busy.retryAfter());
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");

@@ -15,6 +15,7 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.evidence.EvidenceFold;
 import dev.refundfence.engine.fence.evidence.Observation;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.engine.fence.rules.SendRules;
@@ -113,13 +114,11 @@ public final class FencedWrites {
         if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
             refund.markNoSendLost();
         }
-        List<Observation> news = refund.history().hintsSinceCallBegan();
+
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
-        // Example: the webhook "succeeded" overtakes the reply "pending". The reply is no answer to that webhook, so
-        // the webhook counts as if it had come just after this write.
-        news.forEach(hint -> EvidenceApplier.onNewObservation(refund, hint));
+
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
     }
 
@@ -149,7 +148,12 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        return RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+        Decision decision =
+                RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+        return history.hasHintSinceCallBegan()
+                ? RefundPolicy.lookUpInsteadOfResting(
+                        decision, Duration.between(history.now(), earliestLookUpAt(refund, contract)))
+                : decision;
     }
 
     /** Combines the provider's reports into one outcome. An unconfirmed one is left out once a look-up has shown that no money moved. */
@@ -218,7 +222,7 @@ public final class FencedWrites {
                 row.setNextAction(next);
                 row.setNextRunAt(earliestNextCall(refund, after).truncatedTo(ChronoUnit.MICROS));
                 setPendingReasonAndRefundId(row, why);
-                updateWait(refund);
+                updateWait(refund, contract);
                 yield claimed.endClaim(TransitionCause.RESCHEDULED, worker, next.word() + ": " + why.text());
             }
             case Decision.Fail(String code) -> {
@@ -247,8 +251,12 @@ public final class FencedWrites {
      * Sets what a rescheduled refund waits for. A wait for a top-up of our balance at the provider counts from the send, so that a top-up
      * between the send and its reply also releases the refund.
      */
-    private static void updateWait(LockedRefund refund) {
-        if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
+    private static void updateWait(LockedRefund refund, ProviderContract contract) {
+        if (refund.row.getNextAction() == NextAction.SEND
+                && !refund.history().mayCurrentKeyHavePaid()
+                && OutcomeColumns.reviewReason(combinedOutcome(refund, contract)) == ReviewReason.NOT_CAPTURED) {
+            Waits.set(refund.row, new WaitsFor.Stopped(StopReason.NOT_CAPTURED), refund.row.getFirstSentAt());
+        } else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
             Waits.set(refund.row, WaitsFor.Simple.TOP_UP, refund.history().lastSendClaimedAt());

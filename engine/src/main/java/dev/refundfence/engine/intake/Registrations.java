@@ -17,6 +17,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
@@ -169,6 +170,9 @@ public final class Registrations {
             case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
             case PaymentRead.Described answer -> answer;
         };
+        if (shown.capture() == Capture.ENDED) {
+            throw refusalOfUnpaidPayment();
+        }
         long captured = Math.min(shown.captured().minor(), payment.captured().minor());
         if (!shown.captured().currency().equals(payment.captured().currency())) {
             throw new RefusedException(
@@ -450,9 +454,7 @@ public final class Registrations {
                     "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
         }
         if (found.captured().minor() == 0) {
-            throw new RefusedException(
-                    RefusalCode.PAYMENT_UNKNOWN,
-                    "provider_payment_id: nothing of this payment is captured yet; repeat this request after its capture");
+            throw refusalOfUnpaidPayment();
         }
         return found;
     }
@@ -490,6 +492,12 @@ public final class Registrations {
             Thread.currentThread().interrupt();
             throw refusalWhileBusy(providerName);
         }
+    }
+
+    private static RefusedException refusalOfUnpaidPayment() {
+        return new RefusedException(
+                RefusalCode.PAYMENT_UNKNOWN,
+                "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");
     }
 
     private static RefusedException refusalWhileBusy(String providerName) {

@@ -55,8 +55,8 @@ public interface ProviderGateway {
      * A payment as its provider has it now.
      *
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
-     * @param captured what {@link #readPayment} shows: all captures so far, and zero if there is none. A provider without idempotency keys
-     *     shows the payment's amount even before its capture
+     * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
+     *     Zero for an unpaid or failed payment, except at a provider without idempotency keys
      */
     record FoundPayment(String providerPaymentId, Money captured) {}
 
@@ -261,7 +261,7 @@ public interface ProviderGateway {
             ReportedRefund refund = shown == null ? null : shown.refund();
             return shown != null && refund != null && refund.providerRefundId().equals(providerRefundId)
                     ? new ProviderResult(refund.outcome(), shown.reply(), List.of(shown))
-                    : new ProviderResult(new ProviderOutcome.Unknown("unreadable_answer"), null);
+                    : new ProviderResult(ProviderOutcome.Unknown.unreadable("id"), null);
         }
     }
 }

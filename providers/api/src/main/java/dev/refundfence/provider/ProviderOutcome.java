@@ -73,7 +73,7 @@ public sealed interface ProviderOutcome {
      * Our refund, identified by its id or our key, ended without moving money or was returned.
      *
      * @param reviewReason why the refund waits for an operator, with the values of {@link Declined}; null if the refund fails for good.
-     *     Give a reason only if the provider will certainly never pay this refund, because an operator may then have it sent again with a
+     *     Give a reason only if the provider will certainly never pay this refund, because it may then be sent again with a
      *     new idempotency key
      */
     record Failed(
@@ -157,5 +157,15 @@ public sealed interface ProviderOutcome {
 
         /** The outcome of a look-up in a way that the adapter does not support. */
         public static final Unknown LOOKUP_UNSUPPORTED = new Unknown("nothing_to_look_up_by");
+
+        /**
+         * For a reply that we cannot read, such as {@code unreadable_answer: amount}.
+         *
+         * @param field the provider's name of the field that is missing or invalid, or {@code body}. Never text from the reply, because an
+         *     outcome reaches logs, Temporal and callers
+         */
+        public static Unknown unreadable(String field) {
+            return new Unknown("unreadable_answer: " + field);
+        }
     }
 }

@@ -38,8 +38,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefundPolicy {
 
-    /** How long a refund waits for its payment's capture. Providers capture once a day, and this covers a weekend. */
-    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(3);
+    /** How long a refund waits for its payment's capture. A SEPA debit takes up to 14 business days, and this adds holidays. */
+    private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(25);
+
+    /** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
+    private static final int CAPTURE_POLLS_PER_WAIT = 24;
 
     private final RefundFacts facts;
     private final ProviderContract contract;
@@ -81,6 +84,22 @@ public final class RefundPolicy {
                 || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
     }
 
+    /**
+     * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the reply
+     * "pending". That reply is no answer to the webhook, so a look-up follows after {@code wait}, in place of the next poll or a review.
+     */
+    public static Decision lookUpInsteadOfResting(Decision decision, Duration wait) {
+        return switch (decision) {
+            case Reschedule later ->
+                later.next() == NextAction.RECONCILE
+                        ? new Reschedule(NextAction.RECONCILE, Backoff.shorter(wait, later.after()), later.why())
+                        : later;
+            case ManualReview review -> new Reschedule(NextAction.RECONCILE, wait, review.why());
+            case Complete complete -> complete;
+            case Fail fail -> fail;
+        };
+    }
+
     private Decision decideOnOutcome(ProviderOutcome outcome) {
         return switch (outcome) {
             // A success that matches the request is final, even if other sends are still unanswered.
@@ -104,6 +123,11 @@ public final class RefundPolicy {
     }
 
     private Decision onPending(Pending pending) {
+        // Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key
+// finds nothing either, so the refund is neither failed nor sent again.
+        if (AbsenceCheck.hasVanished(facts, contract)) {
+            return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
+        }
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
@@ -179,7 +203,24 @@ public final class RefundPolicy {
                         NextAction.SEND,
                         Backoff.MIN_WAIT,
                         Explanation.because(text + "; the payment's disputes are checked"))
-                : review(reason, text + "; our request paid nothing");
+                : waitForCaptureOrReview(reason, text);
+    }
+
+    /**
+     * Decides after a refusal that has certainly paid nothing. For example, Adyen shows no payments, and refuses 80.00 because their
+     * capture is not through. Only another send can tell when it is: after an hour, and then at doubling intervals of up to a day.
+     */
+    private Decision waitForCaptureOrReview(ReviewReason reason, String refusal) {
+        Instant since = facts.firstSentUnderAnyKeyAt();
+        if (reason != ReviewReason.NOT_CAPTURED
+                || since == null
+                || hasExpired(MAX_WAIT_FOR_CAPTURE, Optional.of(since))) {
+            return review(reason, refusal + "; our request paid nothing");
+        }
+        Duration pause =
+                Backoff.longer(Duration.ofHours(1), Backoff.shorter(Duration.between(since, now), Duration.ofDays(1)));
+        return new Reschedule(
+                NextAction.SEND, pause, Explanation.because(refusal + "; the payment is not captured yet"));
     }
 
     private Decision onDeclined(Declined declined) {
@@ -284,6 +325,11 @@ public final class RefundPolicy {
         Explanation why = Explanation.because("not sent: " + notSent.why());
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
+        // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid
+// at first sight goes to review: its id may be that of a failed try, after which the customer has paid.
+        if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
+            return new Fail(notSent.reason().word());
+        }
         return switch (consequence.effect()) {
             case LOOK_UP -> onUnknown(new Unknown(notSent.why()));
             case RETRY, WAIT -> retryOrReview(notSent, why);
@@ -313,13 +359,16 @@ public final class RefundPolicy {
             return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.unsentCallsOfCurrentWait().size();
+        Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
         Duration pause = switch (reason) {
             // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
             case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
             case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
-            case NOT_CAPTURED, OTHER_REFUND_PENDING ->
+            case NOT_CAPTURED ->
                 Backoff.shorter(
-                        timeUntilReview(wait), contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)));
+                        timeUntilReview(wait),
+                        Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
+            case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };

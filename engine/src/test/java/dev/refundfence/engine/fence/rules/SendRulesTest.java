@@ -182,6 +182,7 @@ class SendRulesTest {
                         null,
                         null),
                 null,
+                null,
                 null);
         return new SendFacts(
                 now,

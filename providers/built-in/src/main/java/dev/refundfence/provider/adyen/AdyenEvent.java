@@ -55,10 +55,7 @@ record AdyenEvent(Json item) {
                 success.equals("false")
                         ? new Ignored()
                         : customerNotChargedMessage(failedCaptureEventType(), null, true);
-            case "CAPTURE" ->
-                succeededOnRetry() && isPspReference(item.string("originalReference"))
-                        ? new WebhookMessage.Collected(item.string("originalReference"), failedCaptureEventType())
-                        : new Ignored();
+            case "CAPTURE" -> isSuccess ? capturedMessage() : new Ignored();
             case "AUTHORISATION" ->
                 success.equals("false") ? customerNotChargedMessage(code, null, false) : new Ignored();
             case "OFFER_CLOSED" -> customerNotChargedMessage(code, null, false);
@@ -113,6 +110,16 @@ record AdyenEvent(Json item) {
             case "" -> statusByCode;
             default -> Dispute.Status.OPEN;
         };
+    }
+
+    private WebhookMessage capturedMessage() {
+        String payment = item.string("originalReference");
+        if (!isPspReference(payment)) {
+            return new Ignored();
+        }
+        return succeededOnRetry()
+                ? new WebhookMessage.Collected(payment, failedCaptureEventType())
+                : new WebhookMessage.CaptureChanged(List.of(payment));
     }
 
     private WebhookMessage cancelOrRefundMessage(String code) {
@@ -203,7 +210,7 @@ record AdyenEvent(Json item) {
                 ? new Authentic(new ProviderEvent(
                         eventId(),
                         new ProviderEvent.RefundRef(providerKey(), item.string("pspReference")),
-                        send -> new Unknown("unreadable_event"),
+                        send -> new Unknown("unreadable_event: amount"),
                         new Reply("unreadable_event", null, excerptToStore()),
                         new ReportedRefund(
                                 item.string("pspReference"),

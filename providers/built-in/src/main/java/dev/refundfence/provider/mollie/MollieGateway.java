@@ -5,6 +5,7 @@ import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -149,6 +150,10 @@ final class MollieGateway extends HttpGateway {
             String path = paymentPath(query.providerPaymentId());
             Json payment = fetchPayment(query.providerPaymentId());
             Money captured = capturedAmount(payment);
+            Capture capture = captureOf(payment);
+            if (capture == Capture.AWAITED) {
+                return new PaymentResult(PaymentRead.Described.uncollected(captured, capture));
+            }
             Money refunded = amountOrZero(payment, "amountRefunded", captured);
             long chargedBack =
                     amountOrZero(payment, "amountChargedBack", captured).minor();
@@ -161,7 +166,7 @@ final class MollieGateway extends HttpGateway {
                         .mapToLong(dispute -> Objects.requireNonNullElse(dispute.amount(), captured)
                                 .minor())
                         .sum();
-                requireReadable(listed >= chargedBack);
+                requireReadable(listed >= chargedBack, "amountChargedBack");
             }
             total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             // The refunds are listed even if amountRefunded is zero, because that total may leave out a queued refund.
@@ -190,7 +195,8 @@ final class MollieGateway extends HttpGateway {
                     verdict,
                     verdict == RefundCoverage.UNEXPLAINED ? total : null,
                     null,
-                    PaymentRead.Split.NONE);
+                    PaymentRead.Split.NONE,
+                    capture);
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }
@@ -206,30 +212,46 @@ final class MollieGateway extends HttpGateway {
         return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
     }
 
+    /** The captured amount, or the expected one while the money is on its way. */
     private static Money capturedAmount(Json payment) throws PaymentReadException {
-        Money amount = requireField(MollieRefund.amount(payment, "amount"));
-        if (payment.has("amountCaptured")) {
-            return requireField(MollieRefund.amount(payment, "amountCaptured"));
-        }
+        Money amount = requireField(MollieRefund.amount(payment, "amount"), "amount");
+        return switch (captureOf(payment)) {
+            case AWAITED -> amount;
+            case DONE -> payment.has("amountCaptured") ? amountOrZero(payment, "amountCaptured", amount) : amount;
+            case ENDED -> new Money(0, amount.currency());
+        };
+    }
+
+    private static Capture captureOf(Json payment) throws PaymentReadException {
+        // Example: 60.00 of 100.00 are captured. The status is that of the other 40.00: authorized, canceled or
+        // expired.
+        boolean isPartCaptured = payment.has("amountCaptured")
+                && requireField(MollieRefund.amount(payment, "amountCaptured"), "amountCaptured")
+                                .minor()
+                        > 0;
         return switch (payment.string("status")) {
-            case "paid" -> amount;
-            case "open", "pending", "authorized", "canceled", "expired", "failed" -> new Money(0, amount.currency());
-            default -> requireField(null);
+            case "paid" -> Capture.DONE;
+            case "pending" -> Capture.AWAITED;
+            case "authorized" -> isPartCaptured ? Capture.DONE : Capture.AWAITED;
+            case "canceled", "expired" -> isPartCaptured ? Capture.DONE : Capture.ENDED;
+            case "open", "failed" -> Capture.ENDED;
+            default -> throw PaymentReadException.unreadable("status");
         };
     }
 
     private static Money amountOrZero(Json payment, String field, Money captured) throws PaymentReadException {
         return payment.has(field)
-                ? requireField(MollieRefund.amount(payment, field))
+                ? requireField(MollieRefund.amount(payment, field), field)
                 : new Money(0, captured.currency());
     }
 
     private void fetchChargebacksInto(String paymentPath, List<Dispute> disputes) throws PaymentReadException {
         Json page = fetchJson(paymentPath + "/chargebacks" + MAX_PAGE_SIZE_QUERY);
-        for (Json item : requireField(page.items("_embedded", "chargebacks"))) {
-            disputes.add(requireField(MollieRefund.parseChargeback(item, null)));
+        for (Json item : requireField(page.items("_embedded", "chargebacks"), "_embedded.chargebacks")) {
+            disputes.add(
+                    requireField(MollieRefund.parseChargeback(item, null), "chargebacks.id or chargebacks.paymentId"));
         }
-        requireReadable(MollieRefund.isLastPage(page));
+        requireReadable(MollieRefund.isLastPage(page), "_links.next");
     }
 
     /** Adds the payment's refunds to {@code refunds}, and returns whether the list was read to its end. */
@@ -237,12 +259,13 @@ final class MollieGateway extends HttpGateway {
         Optional<String> from = Optional.empty();
         for (int pages = 0; pages < contract().lookup().maxRequests(); pages++) {
             Json page = fetchJson(refundsPagePath(paymentPath, from));
-            requireField(MollieRefund.parsePage(page)).forEach(refund -> refunds.add(refund.toEvent()));
+            requireField(MollieRefund.parsePage(page), MollieRefund.invalidFieldOfPage(page))
+                    .forEach(refund -> refunds.add(refund.toEvent()));
             if (MollieRefund.isLastPage(page)) {
                 return true;
             }
             from = MollieRefund.nextPageStartId(page);
-            requireReadable(from.isPresent());
+            requireReadable(from.isPresent(), "_links.next");
         }
         return false;
     }
@@ -259,7 +282,7 @@ final class MollieGateway extends HttpGateway {
 
     private Json fetchPayment(String id) throws PaymentReadException {
         Json payment = fetchJson(paymentPath(id));
-        requireReadable(payment.string("id").equals(id));
+        requireReadable(payment.string("id").equals(id), "id");
         return payment;
     }
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,7 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
     /** Parses Mollie's refund object; null unless it has a valid refund id, a valid payment id and an exact amount. */
     static @Nullable MollieRefund parse(Json json) {
         Money amount = amount(json, "amount");
-        if (amount == null
-                || !ID_PATTERN.matcher(json.string("id")).matches()
-                || !PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
+        if (!invalidField(json).isEmpty()) {
             return null;
         }
         // Mollie's own samples show metadata both as a JSON object and as a string of JSON. So read both; one of them
@@ -65,6 +64,32 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                         statusText.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
                 json.time("createdAt"),
                 json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
+    }
+
+    /** The name of the first field that keeps this from being a refund; empty if there is none. */
+    static String invalidField(Json json) {
+        if (!json.has()) {
+            return "body";
+        }
+        if (!ID_PATTERN.matcher(json.string("id")).matches()) {
+            return "id";
+        }
+        if (!PAYMENT_ID.matcher(json.string("paymentId")).matches()) {
+            return "paymentId";
+        }
+        return amount(json, "amount") == null ? "amount" : "";
+    }
+
+    /** The name of the field to blame if {@link #parsePage} finds no refunds. */
+    static String invalidFieldOfPage(Json page) {
+        return "_embedded.refunds"
+                + Stream.ofNullable(page.items("_embedded", "refunds"))
+                        .flatMap(List::stream)
+                        .map(MollieRefund::invalidField)
+                        .filter(field -> !field.isEmpty())
+                        .findFirst()
+                        .map(field -> "." + field)
+                        .orElse("");
     }
 
     /** The refunds on a page of a list; null if any of it is unreadable. */

@@ -4,6 +4,7 @@ import static dev.refundfence.provider.PaymentReadException.requireField;
 import static dev.refundfence.provider.PaymentReadException.requireReadable;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
@@ -87,8 +88,9 @@ final class PayPalPayment {
                 .filter(capture -> !UNPAID_STATUSES.contains(capture.string("status")))
                 .map(capture -> capture.string("id"))
                 .toList();
-        requireReadable(order.string("id").equals(orderId)
-                && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()));
+        requireReadable(
+                order.string("id").equals(orderId) && ids.stream().allMatch(PayPalRefund.ID_PATTERN.asMatchPredicate()),
+                "id or captures.id");
         if (ids.size() != 1) {
             throw new IllegalArgumentException("provider_payment_id is a PayPal order with "
                     + (ids.isEmpty()
@@ -98,17 +100,23 @@ final class PayPalPayment {
         return ids.getFirst();
     }
 
-    /** The captured amount; zero if the capture has failed or is still pending. */
+    /** The capture's amount, even while it is pending; zero if it has failed. */
     private static Money capturedAmount(String id, Json capture) throws PaymentReadException {
-        requireReadable(capture.string("id").equals(id));
-        Money amount = requireField(PayPalRefund.amount(capture, "amount"));
+        requireReadable(capture.string("id").equals(id), "id");
+        Money amount = requireField(PayPalRefund.amount(capture, "amount"), "amount");
+        return stateOf(capture) == Capture.ENDED ? new Money(0, amount.currency()) : amount;
+    }
+
+    private static Capture stateOf(Json capture) throws PaymentReadException {
         String status = capture.string("status");
-        if (UNPAID_STATUSES.contains(status) || (status.equals("PENDING") && !isHeldForDispute(capture))) {
-            return new Money(0, amount.currency());
+        if (UNPAID_STATUSES.contains(status)) {
+            return Capture.ENDED;
         }
-        requireReadable(
-                Set.of("COMPLETED", "PENDING", "PARTIALLY_REFUNDED", "REFUNDED").contains(status));
-        return amount;
+        return switch (status) {
+            case "PENDING" -> isHeldForDispute(capture) ? Capture.DONE : Capture.AWAITED;
+            case "COMPLETED", "PARTIALLY_REFUNDED", "REFUNDED" -> Capture.DONE;
+            default -> throw PaymentReadException.unreadable("status");
+        };
     }
 
     /** During a dispute PayPal holds the money, and shows the capture as pending. */
@@ -119,8 +127,9 @@ final class PayPalPayment {
 
     private PaymentRead assessCapture(Json capture) throws PaymentReadException {
         Money amount = capturedAmount(query.providerPaymentId(), capture);
-        if (amount.minor() == 0) {
-            return new PaymentRead.Described(amount, null, false, RefundCoverage.EXPLAINED);
+        Capture state = stateOf(capture);
+        if (state != Capture.DONE) {
+            return PaymentRead.Described.uncollected(amount, state);
         }
         String status = capture.string("status");
         // A capture shows no refunded total, so its status gives only a lower bound, in minor units.
@@ -186,8 +195,9 @@ final class PayPalPayment {
         HttpResult http = order == null ? null : api.get(order);
         return http == null || PayPalReplies.isMissingOrForbidden(http)
                 ? null
-                : requireField(PayPalRefund.parseFromOrder(
-                        parseOkBody(http, "order"), query.providerPaymentId(), query.key()));
+                : requireField(
+                        PayPalRefund.parseFromOrder(parseOkBody(http, "order"), query.providerPaymentId(), query.key()),
+                        "purchase_units.payments");
     }
 
     /**
@@ -204,8 +214,10 @@ final class PayPalPayment {
             HttpResult http =
                     PayPalRefund.ID_PATTERN.matcher(id).matches() ? api.get("/v2/payments/refunds/" + id) : null;
             if (http != null && !PayPalReplies.isMissingOrForbidden(http)) {
-                PayPalRefund refund =
-                        requireField(PayPalRefund.parse(parseOkBody(http, "refund"), query.providerPaymentId()));
+                Json body = parseOkBody(http, "refund");
+                PayPalRefund refund = requireField(
+                        PayPalRefund.parse(body, query.providerPaymentId()),
+                        PayPalRefund.invalidField(body, query.providerPaymentId()));
                 if (refund.id().equals(id)
                         && refund.parsed().providerPaymentId().equals(query.providerPaymentId())) {
                     found.add(refund);
@@ -222,20 +234,27 @@ final class PayPalPayment {
     private void fetchAndAddDisputes() throws PaymentReadException {
         Json page = fetch("/v1/customer/disputes?disputed_transaction_id=" + query.providerPaymentId(), "disputes");
         // PayPal may omit "items" if there are no disputes. The page must then have nothing but links and counts.
-        requireReadable(page.has()
-                && (page.has("items")
-                        || List.of("links", "total_items", "total_pages").containsAll(page.fieldNames())));
-        requireReadable(PayPalRefund.items(page, "links").stream()
-                .noneMatch(link -> link.string("rel").equals("next")));
-        List<Json> items = page.has("items") ? requireField(page.items("items")) : List.of();
-        requireReadable(items.size() <= MAX_DISPUTES
-                && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L));
+        requireReadable(
+                page.has()
+                        && (page.has("items")
+                                || List.of("links", "total_items", "total_pages")
+                                        .containsAll(page.fieldNames())),
+                "disputes.items");
+        requireReadable(
+                PayPalRefund.items(page, "links").stream()
+                        .noneMatch(link -> link.string("rel").equals("next")),
+                "disputes.links");
+        List<Json> items = page.has("items") ? requireField(page.items("items"), "disputes.items") : List.of();
+        requireReadable(
+                items.size() <= MAX_DISPUTES
+                        && items.size() >= Objects.requireNonNullElse(page.number("total_items"), 0L),
+                "disputes.total_items");
         for (Json item : items) {
             String id = item.string("dispute_id");
-            requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches());
+            requireReadable(PayPalRefund.ID_PATTERN.matcher(id).matches(), "dispute_id");
             // The list does not show how a dispute ended, so each one is fetched.
             Json dispute = fetch("/v1/customer/disputes/" + id, "dispute");
-            requireReadable(dispute.string("dispute_id").equals(id));
+            requireReadable(dispute.string("dispute_id").equals(id), "dispute_id");
             addDispute(id, dispute);
         }
     }

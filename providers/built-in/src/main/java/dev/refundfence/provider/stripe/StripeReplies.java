@@ -71,6 +71,19 @@ final class StripeReplies {
         return new StripeReplies(send, NextAction.RECONCILE).interpret(http);
     }
 
+    /** Only here does a 404 speak of the refund. In reply to a list, it speaks of the payment. */
+    static ProviderResult lookUpByIdResult(SendRequest send, HttpResult http) {
+        ProviderResult result = lookUpResult(send, http);
+        return http instanceof Replied reply && isMissing(reply)
+                ? new ProviderResult(new ProviderOutcome.NotFound("by its id"), result.reply())
+                : result;
+    }
+
+    private static boolean isMissing(Replied reply) {
+        return reply.status() == 404
+                && StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("resource_missing");
+    }
+
     /** The refund in {@code object} as an event with that id; null if {@code object} is no readable refund. */
     static @Nullable ProviderEvent toEvent(String id, StripeBody object) {
         return toEvent(id, object, object.paymentHint());
@@ -102,13 +115,14 @@ final class StripeReplies {
         StripeBody body = StripeBody.parse(reply.body());
         String code = StripeRefusals.errorCode(body);
         return switch (reply.status()) {
-            case 200 -> ProviderResult.fromFoundRefund(id, toEvent(id, body));
+            case 200 ->
+                body.parseRefund() == null
+                        ? new ProviderResult(Unknown.unreadable(body.invalidRefundField()), null)
+                        : ProviderResult.fromFoundRefund(id, toEvent(id, body));
             case 429 -> new ProviderResult(new NotSent("rate_limited", reply.retryAfter()), null);
             default ->
                 new ProviderResult(
-                        reply.status() == 404 && code.equals("resource_missing")
-                                ? new ProviderOutcome.NotFound("by its id")
-                                : unknownOutcome(reply, code),
+                        isMissing(reply) ? new ProviderOutcome.NotFound("by its id") : unknownOutcome(reply, code),
                         null);
         };
     }
@@ -127,14 +141,15 @@ final class StripeReplies {
     private static RefundListSearch.Page parsePage(SendRequest send, StripeBody body) {
         List<StripeBody> items = body.items();
         if (items == null) {
-            return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
+            return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS), "data");
         }
         List<ListedRefund> refunds = new ArrayList<>();
         for (StripeBody item : items) {
             StripeRefund refund = item.parseRefund();
             Money amount = refund == null ? null : refund.amount();
             if (refund == null || amount == null) {
-                return RefundListSearch.Page.unreadable(body.toReply(LISTED_STATUS));
+                return RefundListSearch.Page.unreadable(
+                        body.toReply(LISTED_STATUS), refund == null ? item.invalidRefundField() : "amount or currency");
             }
             refunds.add(new ListedRefund(
                     refund.id(),
@@ -169,7 +184,7 @@ final class StripeReplies {
             case 200, 201 -> {
                 StripeRefund refund = body.parseRefund();
                 yield refund == null
-                        ? new Unknown("unreadable_answer")
+                        ? Unknown.unreadable(body.invalidRefundField())
                         : refund.toParsedRefund().comparedWith(send);
             }
             case 401, 403 ->
