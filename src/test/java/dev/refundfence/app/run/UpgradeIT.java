@@ -93,7 +93,7 @@ class UpgradeIT {
 
         guide.run(Guide.block("upgrade", "jar migrate"));
         assertThat(scene.query("SELECT MAX(version) FROM flyway_schema_history"))
-                .isEqualTo("1.1");
+                .isEqualTo("2.1");
         replaceInTurn(NEW);
         complete(begunByOld);
         assertThat(guide.run(Guide.block("upgrade", NEW + " verify"))).contains("our records are consistent");
@@ -209,7 +209,7 @@ class UpgradeIT {
         try (FileSystem jar = FileSystems.newFileSystem(Files.copy(folder.resolve(OLD), folder.resolve(NEW)));
                 Stream<Path> classes = Files.list(compiled)) {
             Path migrations = Files.createDirectories(jar.getPath("BOOT-INF/classes/db/migration"));
-            Files.writeString(migrations.resolve("V1.1__add_columns.sql"), addColumnToEveryTable());
+            Files.writeString(migrations.resolve("V2.1__add_columns.sql"), addColumnToEveryTable());
             Path workflow = Files.createDirectories(jar.getPath("BOOT-INF/classes/dev/refundfence/workflow"));
             for (Path file : classes.toList()) {
                 Files.copy(file, workflow.resolve("" + file.getFileName()));

@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
+import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.jooq.CloseableDSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the tables and procedures, and grants the application's user its privileges. */
@@ -44,8 +47,30 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", schemaNameIn(migrating.url())));
         }
-        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)))
-                .migrate();
+        Flyway loaded = loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)));
+        MigrationInfoService migrations = loaded.info();
+        MigrationInfo current = migrations.current();
+        if (current != null
+                && current.getState() == MigrationState.SUCCESS
+                && Stream.of(migrations.pending()).anyMatch(next -> !hasSameMajorVersion(next, current))) {
+            requireStoppedInstances(migrating);
+        }
+        loaded.migrate();
+    }
+
+    private static void requireStoppedInstances(DatabaseLogin login) {
+        try (CloseableDSLContext sql = DSL.using(login.url(), login.user(), login.password())) {
+            if (sql.fetch("SELECT 1 FROM heartbeats WHERE NOT gone AND at > UTC_TIMESTAMP() - INTERVAL 30 SECOND")
+                    .isNotEmpty()) {
+                throw new IllegalStateException(
+                        "an instance of the old version was running in the last 30 seconds, and could not work with"
+                                + " the new schema; nothing was changed: stop all instances, wait that long, and migrate again");
+            }
+        }
+    }
+
+    private static boolean hasSameMajorVersion(MigrationInfo one, MigrationInfo other) {
+        return one.getVersion().getMajor().equals(other.getVersion().getMajor());
     }
 
     private static String quoteIdentifier(String name) {
@@ -72,17 +97,15 @@ public final class Schema {
         return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }
 
-    // A build that knows V1 accepts V1.1, because a minor version may only add what older builds can ignore.
-    // It rejects V2, which may have rules that it does not know.
+    // A build that knows V2 accepts V2.1, because a minor version may only add what older builds can ignore.
+    // It rejects V3, which may have rules that it does not know.
     private static Flyway loadAcceptingNewerMinorVersions(FluentConfiguration flyway) {
         MigrationInfoService migrations = flyway.load().info();
         MigrationInfo current = migrations.current();
         boolean knowsMajorVersion = current == null
                 || Stream.of(migrations.all())
                         .filter(known -> known.isVersioned() && known.getState().isResolved())
-                        .anyMatch(known -> known.getVersion()
-                                .getMajor()
-                                .equals(current.getVersion().getMajor()));
+                        .anyMatch(known -> hasSameMajorVersion(known, current));
         return flyway.ignoreMigrationPatterns(knowsMajorVersion ? new String[] {"*:future"} : new String[0])
                 .load();
     }

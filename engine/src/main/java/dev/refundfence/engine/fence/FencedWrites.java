@@ -9,7 +9,6 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
@@ -18,7 +17,6 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
-import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -237,11 +235,7 @@ public final class FencedWrites {
                         new WaitsFor.Review(reason),
                         lacksFunds ? refund.history().lastSendClaimedAt() : refund.now());
                 setPendingReasonAndRefundId(row, why);
-                // The payment may have changed since the stop, while this claim kept the refund from being woken.
-                StopReason stop = refund.history().claims().getLast().call().stopReason();
-                if (stop != null && !SendRules.consequence(stop).effect().isTemporary()) {
-                    refund.payment.note(Change.RECORDS);
-                }
+
                 yield claimed.endClaim(TransitionCause.REVIEW, worker, why.text());
             }
         };

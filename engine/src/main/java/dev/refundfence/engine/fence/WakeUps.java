@@ -1,7 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
@@ -12,17 +12,23 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SameDebt;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
+import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jooq.impl.DSL;
@@ -51,8 +57,19 @@ public final class WakeUps implements PaymentListener {
                 .and(mayHoldAny ? DSL.noCondition() : REFUND_JOBS.WAITS_FOR.ne(WaitsFor.Simple.PROVIDER))
                 .orderBy(REFUND_JOBS.ID)
                 .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR);
-        if (!waiting.isEmpty()) {
-            waiting.forEach(new ChangedPayment(payment, changes, payment.allBooks(), disputed)::decideAgain);
+        List<RefundAttemptsRecord> justStopped = payment.sql
+                .select(REFUND_ATTEMPTS.fields())
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
+                .straightJoin(REFUND_ATTEMPTS)
+                .on(REFUND_ATTEMPTS.CLAIM_ID.eq(REFUND_JOBS.CLAIM_ID))
+                .where(PaymentTables.refundsOf(payment.row()))
+                .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
+                .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
+                .fetchInto(REFUND_ATTEMPTS);
+        if (!waiting.isEmpty() || !justStopped.isEmpty()) {
+            var changed = new ChangedPayment(payment, changes, payment.allBooks(), disputed);
+            waiting.forEach(changed::decideAgain);
+            justStopped.forEach(changed::replaceOutdatedStop);
         }
     }
 
@@ -71,6 +88,20 @@ public final class WakeUps implements PaymentListener {
                 LockedRefund refund = LockedRefund.lock(payment.sql, id);
                 if (!Holds.setOrLift(refund, books) && mayStopBeOver) {
                     makeDue(refund);
+                }
+            }
+        }
+
+        /** A worker has stopped its send, and is about to write a wait or a review. Under its fence, the stop becomes "check again". */
+        void replaceOutdatedStop(RefundAttemptsRecord claim) {
+            if (mayBeOver(claim.getStopReason(), books.sameDebt(books.refund(claim.getJobId())))) {
+                var fence = new Fence(
+                        claim.getJobId(), new Attempt(claim.getAttempt()), UUID.fromString(claim.getClaimId()));
+                ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
+                var checkAgain =
+                        new BeginAnswer.Refused(StopReason.PAYMENT_UNREAD, "the payment has changed since its check");
+                if (!claimed.stopCall(checkAgain, Duration.ZERO)) {
+                    throw claimed.refund.changedUnderLock();
                 }
             }
         }
@@ -97,7 +128,8 @@ public final class WakeUps implements PaymentListener {
                 case DISPUTED -> !disputed;
                 case OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, REFUNDED_OUTSIDE ->
                     !SendRules.stopsByBooks(sameDebt).contains(reason);
-                case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS, OTHER_REFUND_PENDING -> isRegisteredAnew || changes.contains(Change.PAID_OUT);
+                case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS, OTHER_REFUND_PENDING ->
+                    isRegisteredAnew || changes.contains(Change.PAID_OUT);
                 case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(Change.CAPTURE);
                 case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED -> isRegisteredAnew;
                 // Also CAPTURED_LESS and CAPTURED_MORE: a caller that gave the payment in euros for cents has probably
@@ -133,12 +165,13 @@ public final class WakeUps implements PaymentListener {
         }
 
         private boolean mayBePaidAnotherWay(LockedRefund refund, SameDebt sameDebt) {
-            return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty() || sameDebt.mayRepeatUnpaidRefundAfterFailover()
+            return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty()
+                    || sameDebt.mayRepeatUnpaidRefundAfterFailover()
                     // Operators who have mistyped a transfer of 30.00 dismiss it, and then record the right one.
                     || books.outflows().stream()
                             .anyMatch(outflow -> outflow.kind() == OutflowKind.TRANSFER && !outflow.lowersBalance())
                     // A proposal lapses when the facts change, but its author may know of a voucher.
-|| !refund.unrejectedProposals().isEmpty();
+                    || !refund.unrejectedProposals().isEmpty();
         }
     }
 

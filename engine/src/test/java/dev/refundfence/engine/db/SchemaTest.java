@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.StatementRefusedException;
@@ -165,6 +169,30 @@ class SchemaTest {
                 assertThat(new DatabaseChecks(new Transactions(pool), owner).isUserDeniedDeletingReplies())
                         .isFalse();
             }
+        }
+    }
+
+    @Test
+    void version_2_waits_for_stopped_instances_and_then_brings_the_old_rows_up_to_date() {
+        try (StoreFixture old = StoreFixture.on(DatabaseServer.shared())) {
+            long callers = old.closedAsFailed().jobId();
+            long operators = old.closedAsFailed().jobId();
+            Fence answered = old.sending();
+            old.answered(answered, NextAction.SEND, StoreFixture.succeeded(answered));
+            old.asOwner("UPDATE refund_jobs SET requested_by = 'ann' WHERE id = " + operators);
+            old.asOwner("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + answered.jobId());
+            old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");
+            old.asOwner(
+                    "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");
+            var owner = new DatabaseLogin(old.access.url(), old.access.migrationUser(), old.access.migrationPassword());
+
+            assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("stop all instances");
+            old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");
+            Schema.migrate(owner, null, List.of());
+
+            assertThat(old.rows.job(operators).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
+            assertThat(old.rows.job(callers).getWaitsFor()).isNull();
+            assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence.rules;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.StopReason;
 import java.time.Instant;
 import java.util.Objects;
@@ -25,12 +26,16 @@ public record Wait(StopReason cause, Instant since) {
             return hasOpenSend ? null : before;
         }
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-        return before == null ? new Wait(cause, call.claimedAt()) : before.afterCall(cause, call.claimedAt());
+        // A send begins only once the payment is captured, so its 429 starts a wait of its own.
+        boolean hasSendBegun = call.kind() == NextAction.SEND && call.calledAt() != null;
+        return before == null || (before.cause == StopReason.NOT_CAPTURED && hasSendBegun)
+                ? new Wait(cause, call.claimedAt())
+                : before.afterCall(cause, call.claimedAt());
     }
 
     /**
      * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
-     * alternate cannot put it off for ever. For example, a 429 does not restart the 25 days that we wait for a capture.
+     * alternate cannot put it off for ever. For example, a read's 429 does not restart the 25 days that we wait for a capture.
      */
     Wait afterCall(StopReason next, Instant at) {
         int comparison = Integer.compare(priority(next), priority(cause));

@@ -1,0 +1,18 @@
+-- From 0.1.0 to 0.2. All instances must be stopped, which Schema checks: 0.1.0 cannot read what this version writes.
+-- The jooq comments hide changes of data from the code generator.
+
+/* [jooq ignore start] */
+
+-- An operator's refund that has ended unpaid stays in the inbox. Those that operators ended themselves do not.
+UPDATE refund_jobs
+SET waits_for = 'unpaid', waiting_since = closed_at
+WHERE state = 'failed' AND requested_by IS NOT NULL AND NOT refused
+  AND failure_code NOT IN ('paid_another_way', 'confirm_nothing_moved', 'batch_cancelled');
+
+-- 0.1.0 kept the outcome of a successful send only in its reply, until the claim ended.
+UPDATE refund_attempts a
+JOIN provider_observations o ON o.job_id = a.job_id AND o.dedup_key = CONCAT('send/', a.claim_id)
+SET a.outcome = o.outcome
+WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
+
+/* [jooq ignore stop] */
