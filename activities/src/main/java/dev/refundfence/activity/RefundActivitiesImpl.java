@@ -12,6 +12,7 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -27,7 +28,8 @@ public record RefundActivitiesImpl(
         Admissions admissions,
         PermitBalances permitBalances,
         WorkerSteps steps,
-        DeskLinks desk)
+        DeskLinks desk,
+        TemporalStore temporalStore)
         implements RefundActivities {
 
     /** Tells the address of a refund's page at the desk. */
@@ -35,8 +37,19 @@ public record RefundActivitiesImpl(
         String urlOf(RefundKey refund);
     }
 
+    /** Tells whether the Temporal server may take the workflow ids of {@code aB1} and {@code Ab1} for one. Throws if it does not answer. */
+    public interface TemporalStore {
+        boolean mayIgnoreCaseOfIds();
+    }
+
     @Override
-    public AcceptAnswer accept(RefundRequest request) {
+    public AcceptAnswer accept(RefundRequest request, boolean isPlainStart) {
+        if (isPlainStart && temporalStore.mayIgnoreCaseOfIds()) {
+            return new AcceptAnswer.Refused(
+                    RefusalCode.ACCEPT_MISSING,
+                    "start: send the same request as update-with-start, with the update accept (docs/how-to/start-a-workflow.md)."
+                            + " This Temporal server may store in MySQL, where a plain start of the key aB1 can return the result of Ab1");
+        }
         return StepRunner.run("accept", () -> signedRequests.accept(request));
     }
 

@@ -13,7 +13,7 @@ import dev.refundfence.engine.intake.Registrations;
 import java.util.Map;
 import javax.sql.DataSource;
 
-/** Builds the activities over a real database and a scripted provider. */
+/** Builds the activities over a real database and a scripted provider, as if Temporal stored in MySQL. */
 final class RealActivities {
     private RealActivities() {}
 
@@ -34,6 +34,7 @@ final class RealActivities {
                 StoreFixture.admissions(transactions, balances),
                 balances,
                 worker.steps,
-                key -> "/desk");
+                key -> "/desk",
+                () -> true);
     }
 }

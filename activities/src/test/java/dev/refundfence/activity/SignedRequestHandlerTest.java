@@ -95,7 +95,7 @@ class SignedRequestHandlerTest {
 
         assertThat(steps.cancel(nobody)).isEqualTo(new CancelAnswer.NotFound());
         for (int asked = 0; asked < 2; asked++) {
-            assertThat(steps.accept(nobody))
+            assertThat(steps.accept(nobody, false))
                     .isInstanceOfSatisfying(
                             AcceptAnswer.Refused.class,
                             r -> assertThat(r.code()).isEqualTo(RefusalCode.BODY_INVALID));
@@ -105,19 +105,33 @@ class SignedRequestHandlerTest {
     @Test
     void a_refund_that_was_never_sent_is_cancelled_by_its_name() {
         payments.register(payment("back", "ledger", 500));
-        steps.accept(refundRequest("back-1", "back", 500));
+        steps.accept(refundRequest("back-1", "back", 500), false);
 
         assertThat(steps.cancel(RefundRequest.keyOnly("shop", "back-1"))).isInstanceOf(CancelAnswer.Cancelled.class);
 
-        assertThat(steps.accept(refundRequest("back-2", "back", 500))).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(steps.accept(refundRequest("back-2", "back", 500), false)).isInstanceOf(AcceptAnswer.Accepted.class);
     }
 
     @Test
     void a_request_whose_text_cannot_be_decrypted_is_refused() {
         payments.register(payment("garbled", "ledger", 5000));
-        assertThat(steps.accept(new RefundRequest(
-                        "shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, null, "AAAA")))
+        assertThat(steps.accept(
+                        new RefundRequest(
+                                "shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, null, "AAAA"),
+                        false))
                 .extracting("code")
                 .isEqualTo(RefusalCode.SIGNATURE_INVALID);
+    }
+
+    @Test
+    void on_mysql_a_plain_start_stores_nothing_and_names_the_fix() {
+        payments.register(payment("plain", "ledger", 500));
+        RefundRequest request = refundRequest("plain-1", "plain", 500);
+
+        assertThat(steps.accept(request, true)).isInstanceOfSatisfying(AcceptAnswer.Refused.class, refused -> {
+            assertThat(refused.code()).isEqualTo(RefusalCode.ACCEPT_MISSING);
+            assertThat(refused.message()).contains("update-with-start");
+        });
+        assertThat(steps.accept(request, false)).isInstanceOf(AcceptAnswer.Accepted.class);
     }
 }

@@ -159,6 +159,7 @@ class WorkersTest {
                 scene.admissions,
                 scene.balances,
                 new WorkerSteps(calls, new FencedWrites(transactions, "last", provider -> LedgerContract.DEFAULT)),
-                refund -> "/desk");
+                refund -> "/desk",
+                () -> false);
     }
 }

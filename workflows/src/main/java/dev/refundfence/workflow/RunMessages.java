@@ -35,6 +35,8 @@ final class RunMessages {
     // Several updates may wait for inputAcceptance. Only the first is told "accepted", the others "already accepted".
     private boolean isAcceptedAnswerGiven;
     private int acceptsInProgress;
+    // An update-with-start clears this in time, because the SDK runs the first task's update handlers before the run.
+    private boolean isPlainStart = true;
 
     RunMessages(RefundRequest input, OperatorView view) {
         this.input = input;
@@ -58,7 +60,7 @@ final class RunMessages {
         if (inputAcceptance == null) {
             return Objects.requireNonNull(key);
         }
-        inputAcceptance.complete(runAcceptActivity(input));
+        inputAcceptance.complete(runAcceptActivity(input, isPlainStart));
         // Storing a request under this key sets woken. So even if the run's own request was refused, the run goes on if
         // an update or an HTTP request has stored another one meanwhile.
         if (awaitHandlersAndCheckNotWoken() || key == null) {
@@ -90,13 +92,26 @@ final class RunMessages {
 
     AcceptAnswer accept(RefundRequest request) {
         requireUpdateBelongsHere(RefundRequestValidator.keyIfValid(request));
-        // An update that equals the run's input reuses the input's result, but only while that is still being stored.
-        // Later, ask the database again: a failover may have lost the row.
-        AcceptAnswer answer = inputAcceptance != null && !inputAcceptance.isCompleted() && request.equals(input)
-                ? reportAcceptedOnlyOnce(inputAcceptance.get())
-                : runAcceptActivity(request);
+        isPlainStart = false;
+        AcceptAnswer shared = awaitAnswerToSameInput(request);
+        AcceptAnswer answer = shared == null ? runAcceptActivity(request, false) : reportAcceptedOnlyOnce(shared);
         callerAwaitsResponse |= ClientResults.providerCallMayFollow(answer);
         return answer;
+    }
+
+    /**
+     * An update that equals the run's input reuses the input's result, but only while that is still being stored. Later, it must ask the
+     * database again: a failover may have lost the row. Null if there is no result to reuse.
+     */
+    private @Nullable AcceptAnswer awaitAnswerToSameInput(RefundRequest request) {
+        if (inputAcceptance == null || inputAcceptance.isCompleted() || !request.equals(input)) {
+            return null;
+        }
+        AcceptAnswer answer = inputAcceptance.get();
+        // Update-with-start is not atomic, so the update that the run has missed may be this one.
+        return answer instanceof AcceptAnswer.Refused refused && refused.code() == RefusalCode.ACCEPT_MISSING
+                ? null
+                : answer;
     }
 
     private AcceptAnswer reportAcceptedOnlyOnce(AcceptAnswer answer) {
@@ -107,7 +122,7 @@ final class RunMessages {
         return answer;
     }
 
-    private AcceptAnswer runAcceptActivity(RefundRequest request) {
+    private AcceptAnswer runAcceptActivity(RefundRequest request, boolean withoutUpdate) {
         if (request.equals(UNREADABLE_REQUEST)) {
             return new AcceptAnswer.Refused(
                     RefusalCode.BODY_INVALID,
@@ -117,7 +132,7 @@ final class RunMessages {
         acceptsInProgress++;
         try {
             AcceptAnswer answer = acceptStep("accept " + RefundRequestValidator.describe(request))
-                    .accept(request);
+                    .accept(request, withoutUpdate);
             if (isOfThisRun(request) && ClientResults.isRequestStoredAsRefund(answer)) {
                 woken = true;
                 view.showStored(answer);

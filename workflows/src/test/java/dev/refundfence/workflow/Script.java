@@ -22,6 +22,7 @@ import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
@@ -51,6 +52,7 @@ final class Script {
     private final Map<String, CompletableFuture<Boolean>> blocked = new ConcurrentHashMap<>();
     private final List<Asked> asked = new ArrayList<>();
     private RefundStatus row;
+    private volatile boolean refusesPlainStarts;
 
     /** Queues the results of {@code step}. A {@link Function} gets the last argument; an exception or error is thrown. */
     synchronized Script on(String step, Object... next) {
@@ -94,6 +96,16 @@ final class Script {
                 .toList();
     }
 
+    /** As where Temporal stores in MySQL. The refusal is the step {@code refusePlainStart}. */
+    Script refusingPlainStarts() {
+        refusesPlainStarts = true;
+        return this;
+    }
+
+    Object answerAccept(RefundRequest request, boolean isPlainStart) {
+        return answer(isPlainStart && refusesPlainStarts ? "refusePlainStart" : "accept", request);
+    }
+
     Object answer(String step, Object request) {
         Object answer;
         boolean isFirst;
@@ -124,6 +136,7 @@ final class Script {
     private Object usual(String step, Object request) {
         return switch (step) {
             case "accept" -> accept((RefundRequest) request);
+            case "refusePlainStart" -> refused(RefusalCode.ACCEPT_MISSING);
             case "status" -> status((StatusRequest) request);
             case "summary" -> summary((StatusRequest) request);
             case "cancel" -> cancel();

@@ -48,7 +48,8 @@ final class ScriptedWorkers {
         ActivityExecutionContext context = Activity.getExecutionContext();
         String step = context.getInfo().getActivityType();
         return switch (step) {
-            case "accept" -> script().answer(step, arguments.get(0, RefundRequest.class));
+            case "accept" ->
+                script().answerAccept(arguments.get(0, RefundRequest.class), arguments.get(1, Boolean.class));
             case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
             case "replaceCancelledRun" -> {
                 RefundStarts.replaceCancelledRun(

@@ -1,11 +1,17 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.accepted;
+import static dev.refundfence.workflow.ActivityResults.databaseDown;
+import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.inReview;
+import static dev.refundfence.workflow.ActivityResults.refused;
 import static dev.refundfence.workflow.WorkflowFixture.failureOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundView;
@@ -14,8 +20,12 @@ import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.client.UpdateOptions;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowUpdateStage;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -119,5 +129,48 @@ class WrongStartTest {
         assertThat(script.asked("cancel"))
                 .containsExactly(RefundRequest.keyOnly("shop", twin).signed("signature"));
         assertThat(run.query("status", RefundView.class).state()).isEqualTo("manual_review");
+    }
+
+    @Test
+    void on_mysql_a_plain_start_fails_and_the_same_request_with_its_update_is_paid() {
+        script.refusingPlainStarts();
+
+        assertThat(failureOf(fixture.start(fixture.request)).getType()).isEqualTo("accept_missing");
+        assertThat(fixture.request()).isInstanceOf(Acceptance.Accepted.class);
+
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
+        assertThat(script.steps()).containsExactly("refusePlainStart", "accept", "claim", "send", "complete");
+    }
+
+    @Test
+    void on_mysql_an_update_that_comes_after_its_start_is_not_refused() {
+        var updateHasArrived = new AtomicBoolean();
+        Function<Object, AcceptAnswer> refusalAfterTheUpdate = request -> {
+            if (!updateHasArrived.get()) {
+                throw databaseDown(Duration.ofMillis(600));
+            }
+            return refused(RefusalCode.ACCEPT_MISSING);
+        };
+        script.refusingPlainStarts()
+                .on(
+                        "refusePlainStart",
+                        Collections.nCopies(100, refusalAfterTheUpdate).toArray());
+        WorkflowStub run = fixture.start(fixture.request);
+        script.awaitStep("refusePlainStart");
+
+        var update = run.startUpdate("accept", WorkflowUpdateStage.ACCEPTED, AcceptResult.class, fixture.request);
+        updateHasArrived.set(true);
+
+        assertThat(update.getResult().answer()).isEqualTo("accepted");
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void on_mysql_the_dispatcher_needs_no_update() {
+        script.refusingPlainStarts().stored(due());
+
+        fixture.startEagerly();
+
+        assertThat(fixture.result().state()).isEqualTo("succeeded");
     }
 }

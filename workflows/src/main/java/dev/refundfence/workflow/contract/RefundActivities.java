@@ -25,9 +25,14 @@ import java.util.UUID;
 @ActivityInterface
 public interface RefundActivities {
 
-    /** Stores the refund request and reserves its amount, or returns what is already stored. */
+    /**
+     * Stores the refund request and reserves its amount, or returns what is already stored.
+     *
+     * @param isPlainStart whether the request came only as a run's input, without the update {@code accept}. It is then refused if
+     *     Temporal may ignore the case of workflow ids: see {@link WorkflowIds#forRefund}
+     */
     @ActivityMethod(name = "accept")
-    AcceptAnswer accept(RefundRequest request);
+    AcceptAnswer accept(RefundRequest request, boolean isPlainStart);
 
     /** Cancels a refund that was never sent. The request has only its key and a signature. */
     @ActivityMethod(name = "cancel")

@@ -15,6 +15,8 @@ public interface RefundWorkflow {
     /**
      * Stores the request, processes the refund and returns how it ended. If the request is not stored, the run fails with an
      * {@code ApplicationFailure} whose type is the error code, and whose message names the field and the fix.
+     *
+     * <p>Start it together with the update {@link #accept}. Where Temporal may store in MySQL, it otherwise fails as {@code accept_missing}.
      */
     @WorkflowMethod
     RefundResult run(RefundRequest request);

@@ -19,6 +19,9 @@ public final class WorkflowIds {
      *
      * <p>Temporal on MySQL may take two ids that differ only in case for one. The refunds {@code aB1} and {@code Ab1} then take turns at
      * that id, because the dispatcher replaces a run that does not claim the due refund. So updates and results name their refund.
+     *
+     * <p>A plain start of {@code aB1} would join the open run of {@code Ab1} and return its result, and no worker would hear of it. We
+     * cannot refuse that one start, so on such a server we refuse all plain starts that do reach us: no caller comes to rely on them.
      */
     public static String forRefund(RefundKey key) {
         return REFUND_PREFIX + key.caller() + "/" + key.operationKey();
