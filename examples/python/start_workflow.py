@@ -29,21 +29,26 @@ async def refund(key, payment_id, cents):
         "caller": caller, "operationKey": key, "paymentId": payment_id,
         "amountMinor": cents, "currency": "EUR", "bulk": False,
     })
+    workflow = {"id": f"refund/{caller}/{key}", "task_queue": "refunds", "id_conflict_policy": WorkflowIDConflictPolicy.USE_EXISTING}
+    stored = False
     while True:
-        start = WithStartWorkflowOperation(
-            "RefundWorkflow", request, id=f"refund/{caller}/{key}", task_queue="refunds",
-            id_conflict_policy=WorkflowIDConflictPolicy.USE_EXISTING,
-        )
         try:
-            answer = await temporal.execute_update_with_start_workflow("accept", request, start_workflow_operation=start)
-            if answer["code"]:
-                sys.exit(f"{answer['code']}: {answer['message']}")
-            # The refund is stored now, and goes on whether or not you wait for it.
-            result = await (await start.workflow_handle()).result()
+            if not stored:
+                start = WithStartWorkflowOperation("RefundWorkflow", request, **workflow)
+                answer = await temporal.execute_update_with_start_workflow("accept", request, start_workflow_operation=start)
+                if answer["code"]:
+                    sys.exit(f"{answer['code']}: {answer['message']}")
+                stored = True
+            # The refund goes on whether or not you wait for it. A start with only its key waits, and asks for no money.
+            async with asyncio.timeout(60):
+                result = await temporal.execute_workflow("RefundWorkflow", {"caller": caller, "operationKey": key}, **workflow)
             if result["operationKey"] == key:
                 return result
+        except TimeoutError:
+            print("no outcome yet, so waiting again", file=sys.stderr)
         except (RPCError, WorkflowFailureError, WorkflowUpdateFailedError) as error:
-            if getattr(error.cause, "type", None) in ("workflow_id_invalid", "workflow_timeout_invalid", "body_invalid"):
+            # These need a person. After not_found, the database has lost the refund, and perhaps its cancellation too.
+            if getattr(error.cause, "type", None) in ("not_found", "workflow_id_invalid", "workflow_timeout_invalid", "body_invalid"):
                 sys.exit(str(error.cause))
             print("no outcome yet, so asking again:", error.cause or error, file=sys.stderr)
             await asyncio.sleep(1)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.PythonPackages;
 import dev.refundfence.services.Stack;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Workflows that are started as docs/how-to/start-a-workflow.md says. Their results are compared with the ledger's books. */
 @EndToEndTest
@@ -32,6 +35,7 @@ class StartWorkflowIT {
 
     private static final String CALLER = "it-shop";
     private static final String SECRET = SharedStack.SECRET + CALLER;
+    private static final String PYTHON_EXAMPLE = "examples/python/start_workflow.py";
 
     private final Stack stack = SharedStack.STACK;
 
@@ -110,19 +114,69 @@ class StartWorkflowIT {
     @Test
     @Tag("slow")
     void the_python_example_pays_once() throws Exception {
+        String python = python();
+        shop.capture("by-python", 8_400, "EUR");
+
+        assertThat(outputOf(python, PYTHON_EXAMPLE, "Py-1", "by-python", "700")).contains("Py-1 succeeded 700");
+        assertThat(outputOf(python, PYTHON_EXAMPLE, "Py-1", "by-python", "700")).contains("Py-1 succeeded 700");
+        assertThat(outputOf(python, PYTHON_EXAMPLE, "Py-1", "by-python", "800")).contains("operation_key_conflict");
+        assertThat(shop.movedAtLedger("by-python")).containsExactly(700L);
+    }
+
+    @Test
+    @Tag("slow")
+    void the_python_example_stops_if_somebody_gives_it_an_id_of_their_own() throws Exception {
+        String changed =
+                Files.readString(Folders.home().resolve(PYTHON_EXAMPLE)).replace("refund/{caller}/{key}", "mine-{key}");
+
+        assertThat(outputOf(python(), "-c", changed, "Py-2", "by-python", "700"))
+                .contains("workflow_id_invalid", "refund/it-shop/Py-2");
+    }
+
+    @Test
+    @Tag("slow")
+    void the_python_example_does_not_request_a_lost_refund_again() throws Exception {
+        String python = python();
+        shop.capture("lost-by-python", 8_400, "EUR");
+        WorkflowStub run = shop.temporal.newUntypedWorkflowStub("refund/it-shop/Py-3");
+        shop.allowSends(false);
+        Process example = launch(python, PYTHON_EXAMPLE, "Py-3", "lost-by-python", "700");
+        try {
+            shop.await(
+                    "the pause",
+                    "Py-3",
+                    () -> shop.storedRefunds("Py-3") == 1
+                            && "paused"
+                                    .equals(run.describe()
+                                            .getTypedSearchAttributes()
+                                            .get(RefundSearchAttributes.WAITS_FOR)));
+            rename("Py-3", "hidden");
+            run.signal("wake");
+
+            assertThat(outputOf(example)).contains("not_found", "Ask a person");
+            assertThat(shop.storedRefunds("Py-3")).isZero();
+            rename("hidden", "Py-3");
+            assertThat(shop.refunds().cancel("Py-3")).isEqualTo(Cancellation.CANCELLED);
+        } finally {
+            example.destroy();
+            shop.allowSends(true);
+        }
+    }
+
+    private void rename(String key, String newKey) {
+        var schema = stack.applicationSchema();
+        var owner = new DriverManagerDataSource(schema.url(), schema.migrationUser(), schema.migrationPassword());
+        JdbcClient.create(owner)
+                .sql("UPDATE refund_jobs SET operation_key = ? WHERE caller = ? AND operation_key = ?")
+                .params(newKey, CALLER, key)
+                .update();
+    }
+
+    private static String python() throws IOException {
         Optional<Path> python = PythonPackages.findOrInstallPythonWith(
                 "python-client", Files.readAllLines(Folders.home().resolve("examples/python/requirements.txt")));
         assumeTrue(python.isPresent(), "there is no python3 on the PATH");
-        shop.capture("by-python", 8_400, "EUR");
-        String program = "examples/python/start_workflow.py";
-
-        assertThat(outputOf("" + python.get(), program, "Py-1", "by-python", "700"))
-                .contains("Py-1 succeeded 700");
-        assertThat(outputOf("" + python.get(), program, "Py-1", "by-python", "700"))
-                .contains("Py-1 succeeded 700");
-        assertThat(outputOf("" + python.get(), program, "Py-1", "by-python", "800"))
-                .contains("operation_key_conflict");
-        assertThat(shop.movedAtLedger("by-python")).containsExactly(700L);
+        return python.get().toString();
     }
 
     @Test
@@ -143,12 +197,11 @@ class StartWorkflowIT {
         assertThat(shop.movedAtLedger("by-java")).containsExactly(700L);
     }
 
-    private String outputOf(String... command) throws IOException, InterruptedException {
-        Path output = folder.resolve("output");
+    private Process launch(String... command) throws IOException {
         var example = new ProcessBuilder(command)
                 .directory(Folders.home().toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
+                .redirectOutput(folder.resolve("output").toFile());
         example.environment()
                 .putAll(Map.of(
                         "TEMPORAL_ADDRESS",
@@ -157,12 +210,19 @@ class StartWorkflowIT {
                         CALLER,
                         "REFUND_FENCE_SECRET",
                         SECRET));
-        Process process = example.start();
+        return example.start();
+    }
+
+    private String outputOf(String... command) throws IOException, InterruptedException {
+        return outputOf(launch(command));
+    }
+
+    private String outputOf(Process process) throws IOException, InterruptedException {
         try {
             process.waitFor();
         } finally {
             process.destroy();
         }
-        return Files.readString(output);
+        return Files.readString(folder.resolve("output"));
     }
 }

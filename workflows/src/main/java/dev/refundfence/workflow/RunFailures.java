@@ -50,7 +50,8 @@ final class RunFailures {
                 "not_found",
                 "operationKey: the database has no refund " + key
                         + ". A request needs paymentId, amountMinor and currency."
-                        + " If this one was accepted earlier, a restore has lost it and it may be paid: repeat it under the same key.");
+                        + " If this one was accepted earlier, a restore has lost it, and it may have been paid, cancelled or replaced."
+                        + " Ask a person, and repeat it under the same key only if it is still owed.");
     }
 
     private static ApplicationFailure failure(String code, String message) {
