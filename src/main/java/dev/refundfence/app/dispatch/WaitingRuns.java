@@ -1,7 +1,9 @@
 package dev.refundfence.app.dispatch;
 
 import com.google.protobuf.ByteString;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.NeverDueRefunds;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -21,14 +23,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Wakes the runs that show another wait than their refund has now. For example, an operator approves a refund of 30.00 while sends are
- * paused. The dispatcher wakes its run only after the pause, and until then Temporal's UI would say that it awaits its approval.
- *
- * <p>This affects only what the UI shows. Each pass checks the next page of runs, and instances need no coordination.
+ * Keeps Temporal's UI true for waiting refunds that the dispatcher does not wake. No payment depends on it. Each pass checks the next page,
+ * and instances need no coordination.
  */
 @Component
 final class WaitingRuns {
@@ -40,13 +41,42 @@ final class WaitingRuns {
 
     private final Claims claims;
     private final WorkflowClient client;
+    private final NeverDueRefunds neverDue;
+    private final int pageSize;
     private volatile ByteString nextPage = ByteString.EMPTY;
 
-    WaitingRuns(Claims claims, WorkflowClient client) {
-        this.claims = claims;
-        this.client = client;
+    @Autowired
+    WaitingRuns(Transactions transactions, Claims claims, WorkflowClient client) {
+        this(transactions, claims, client, PAGE_SIZE);
     }
 
+    WaitingRuns(Transactions transactions, Claims claims, WorkflowClient client, int pageSize) {
+        this.claims = claims;
+        this.client = client;
+        this.neverDue = new NeverDueRefunds(transactions);
+        this.pageSize = pageSize;
+    }
+
+    /** Starts a run for each refund that is held or in review and has lost its own, for example because somebody has terminated it. */
+    @Scheduled(
+            fixedRateString = "${refunds.admission-timeout:15s}",
+            initialDelayString = "${refunds.admission-timeout:15s}")
+    void startMissingRuns() {
+        try {
+            for (ValidRefundRequest refund : neverDue.next(pageSize)) {
+                if (RefundStarts.startIfMissing(client, refund)) {
+                    LOG.info("refund {} is held or in review and had no run; it has one again", refund.key());
+                }
+            }
+        } catch (DatabaseFailedException | WorkflowServiceException e) {
+            LOG.warn("the runs of holds and reviews could not be checked, will retry: {}", e.getMessage());
+        }
+    }
+
+    /**
+     * Wakes the runs that show another wait than their refund has now. For example, an operator approves a refund of 30.00 while sends are
+     * paused. The dispatcher wakes its run only after the pause, and until then Temporal's UI would say that it awaits its approval.
+     */
     // At a fixed rate, because all tasks with a fixed delay share one thread, which must not wait for Temporal.
     @Scheduled(
             fixedRateString = "${refunds.admission-timeout:15s}",
@@ -66,7 +96,7 @@ final class WaitingRuns {
         var request = ListWorkflowExecutionsRequest.newBuilder()
                 .setNamespace(client.getOptions().getNamespace())
                 .setQuery(WAITING)
-                .setPageSize(PAGE_SIZE)
+                .setPageSize(pageSize)
                 .setNextPageToken(nextPage)
                 .build();
         // If Temporal refuses the token, the next pass begins at the first page.
@@ -101,7 +131,11 @@ final class WaitingRuns {
         }
     }
 
-    /** A run of version 0.1.0 shows no cause, and may have an id that the dispatcher does not wake, such as {@code refund/shop/RMA-5~7}. */
+    /**
+     * A run of version 0.1.0 shows no cause, and may have an id that the dispatcher does not wake, such as {@code refund/shop/RMA-5~7}.
+     * Replacing 10,000 takes one instance 25 minutes. Meanwhile a run whose id has not changed must still answer its caller's cancel, so the
+     * workflow can also replay such histories ({@code OperatorView.labelsTimeline}).
+     */
     private void replaceRunOfFirstVersion(WorkflowStub run, String id) {
         run.terminate("After an upgrade, the refund goes on in a new run with the id refund/<caller>/<operation key>.");
         WorkflowIds.keyOf(id.replaceFirst("~[0-9a-f]+$", "")).ifPresent(key -> {

@@ -77,7 +77,7 @@ public final class RefundScene {
             balances,
             Duration.ofHours(1),
             () -> true);
-    private final Claims claims = new Claims(transactions, HOLDER, provider -> "default");
+    public final Claims claims = new Claims(transactions, HOLDER, provider -> "default");
 
     /** Begins with empty tables. */
     public RefundScene() {

@@ -1,0 +1,107 @@
+package dev.refundfence.app.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.metrics.RefundScene;
+import dev.refundfence.app.temporal.RealTemporal;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.common.SearchAttributes;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two waiting refunds, checked in pages of one. No worker runs. */
+@Tag("service")
+@Timeout(60)
+class WaitingRunsTest {
+
+    @AutoClose
+    private static RealTemporal temporal;
+
+    private final RefundScene scene = new RefundScene();
+    private final List<Long> jobs = List.of(scene.accepted(), scene.accepted());
+    private final WaitingRuns waitingRuns = new WaitingRuns(scene.transactions, scene.claims, temporal.client(), 1);
+
+    @BeforeAll
+    static void connect() {
+        temporal = RealTemporal.connect();
+    }
+
+    @AfterEach
+    void leaveNoRun() {
+        jobs.forEach(job -> run(job).terminate("the test is over"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "waits_for = 'held_approval'",
+                "waits_for = 'review_outcome_unknown', state = 'manual_review', review_reason = 'outcome_unknown'"
+            })
+    void refunds_that_are_never_due_get_their_missing_runs_page_by_page(String wait) {
+        jobs.forEach(job -> scene.change(job, "next_run_at = NULL, " + wait));
+
+        waitingRuns.startMissingRuns();
+        waitingRuns.startMissingRuns();
+
+        assertThat(jobs).allMatch(job -> run(job).describe().getCloseTime() == null);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too() throws InterruptedException {
+        jobs.forEach(this::startRunThatShowsAHold);
+        while (!jobs.stream().allMatch(this::isListed)) {
+            Thread.sleep(20);
+        }
+
+        // Other tests may have left runs, each of which takes a page.
+        long pages =
+                temporal.client().listExecutions("ExecutionStatus='Running'").count();
+        for (long page = 0; page < pages; page++) {
+            waitingRuns.refreshNextPage();
+        }
+
+        assertThat(jobs)
+                .allSatisfy(job -> assertThat(
+                                temporal.client().fetchHistory(id(job)).getEvents())
+                        .anyMatch(HistoryEvent::hasWorkflowExecutionSignaledEventAttributes));
+    }
+
+    private void startRunThatShowsAHold(long job) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setWorkflowId(id(job))
+                .setTaskQueue("without-workers")
+                .setTypedSearchAttributes(SearchAttributes.newBuilder()
+                        .set(RefundSearchAttributes.STATE, "ready")
+                        .set(RefundSearchAttributes.WAITS_FOR, "held_approval")
+                        .build())
+                .build();
+        temporal.client().newUntypedWorkflowStub("RefundWorkflow", options).start();
+    }
+
+    private boolean isListed(long job) {
+        return temporal.client()
+                .listExecutions("WorkflowId='" + id(job) + "'")
+                .findAny()
+                .isPresent();
+    }
+
+    private WorkflowStub run(long job) {
+        return temporal.client().newUntypedWorkflowStub(id(job));
+    }
+
+    private String id(long job) {
+        return WorkflowIds.forRefund(scene.key(job));
+    }
+}
