@@ -77,6 +77,26 @@ class TemporalUiIT {
     }
 
     @Test
+    void the_desk_links_to_the_workflow_of_a_held_refund_but_not_of_a_queued_one() {
+        scene.shop.allowSendsTo("stripe", false);
+        try (DeskBrowser ann = scene.ann()) {
+            askOverHttp("RMA-12", new Money(6_000, "CHF"));
+            askOverHttp("RMA-13", THIRTY);
+            awaitFoundBy("RMA-12", "held_approval");
+
+            assertThat(ann.open(scene.page("refund", "RMA-12")).page.content())
+                    .contains("/namespaces/default/workflows/refund%2Ftickets%2FRMA-12");
+            assertThat(ann.open(scene.page("refund", "RMA-13")).page.content())
+                    .contains("order-RMA-13")
+                    .doesNotContain("/workflows/");
+            assertThat(Stream.of("RMA-12", "RMA-13").map(scene.shop.refunds()::cancel))
+                    .containsOnly(Cancellation.CANCELLED);
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+    }
+
+    @Test
     void a_paid_refund_shows_its_lost_reply_and_its_look_up() {
         scene.stripe.injectFaults(DeskScene.atStripe("RMA-9"), FakeProvider.Fault.REPLY_IS_LOST);
         askOverHttp("RMA-9", THIRTY);

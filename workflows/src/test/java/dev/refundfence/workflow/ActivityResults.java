@@ -98,6 +98,24 @@ final class ActivityResults {
         return status(RefundState.SUCCEEDED, NextAction.RECONCILE, attempt, null, null);
     }
 
+    /** Operators have accepted a payout that differs from the request. */
+    static RefundStatus succeededWith(Money moved) {
+        return new RefundStatus(
+                JOB,
+                "ledger",
+                "pay-1001",
+                AMOUNT,
+                RefundState.SUCCEEDED,
+                NextAction.RECONCILE,
+                new Attempt(1),
+                null,
+                null,
+                null,
+                "re_1",
+                moved,
+                null);
+    }
+
     static RefundStatus cancelled() {
         return status(RefundState.CANCELLED, NextAction.SEND, 0, null, null);
     }

@@ -7,19 +7,23 @@ import static dev.refundfence.workflow.ActivityResults.report;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static dev.refundfence.workflow.ActivityResults.unclaimed;
 import static dev.refundfence.workflow.ActivityResults.waiting;
+import static dev.refundfence.workflow.WorkflowFixture.failureOf;
 import static dev.refundfence.workflow.WorkflowFixture.until;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowUpdateStage;
+import io.temporal.failure.TerminatedFailure;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -139,5 +143,20 @@ class CancelTest {
 
         until(() -> fixture.memo("now").startsWith(RefundStarts.CANCEL_REFUSED_MESSAGE + " Now manual_review"));
         assertThat(fixture.newest().describe().getCloseTime()).isNull();
+    }
+
+    @Test
+    void a_run_that_finds_no_refund_after_temporals_cancel_does_not_end_as_cancelled() {
+        script.on("claim", unclaimed(Result.NOT_DUE, waiting(DAY)), unclaimed(Result.NOT_FOUND, null));
+        WorkflowStub first = fixture.start(fixture.request);
+        String firstId = first.getExecution().getRunId();
+        fixture.awaitIdle();
+
+        first.cancel();
+        fixture.wake();
+
+        assertThatThrownBy(() -> first.getResult(RefundResult.class)).hasCauseInstanceOf(TerminatedFailure.class);
+        until(() -> !fixture.newest().describe().getExecution().getRunId().equals(firstId));
+        assertThat(failureOf(fixture.newest()).getType()).isEqualTo("not_found");
     }
 }
