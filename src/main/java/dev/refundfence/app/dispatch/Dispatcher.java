@@ -144,10 +144,13 @@ public final class Dispatcher {
         try {
             WorkflowExecutionDescription run =
                     client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).describe();
+            // Temporal on MySQL may answer for aB1 with the run of Ab1, which will never claim aB1. It shows a stale
+            // copy of that run, which seems to wait for a worker for ever.
+            boolean isOfAnotherRefund = !run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
             // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
             // refund meanwhile.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                    && !isWaitingForFreeWorker(run.getRawDescription())
+                    && (isOfAnotherRefund || !isWaitingForFreeWorker(run.getRawDescription()))
                     && admissions.isUnclaimed(refund)) {
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())

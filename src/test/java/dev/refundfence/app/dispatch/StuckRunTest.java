@@ -8,6 +8,7 @@ import dev.refundfence.app.temporal.RealTemporal;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -17,9 +18,11 @@ import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,6 +108,20 @@ class StuckRunTest {
         assertThat(openRunId()).isEqualTo(waiting);
     }
 
+    /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
+    @Test
+    void run_of_a_key_with_other_capitals_makes_way_although_it_waits_for_a_worker() throws InterruptedException {
+        String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
+        start(twin);
+        scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+        var twinsRun = WorkflowExecution.newBuilder().setWorkflowId(twin).build();
+
+        dispatchUntil(this::isAdmitted, clientThatDescribes(asked -> twinsRun));
+
+        assertThat(client.newUntypedWorkflowStub(twin).describe().getStatus())
+                .isEqualTo(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_TERMINATED);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {LEASE_IS_OVER, ADMISSION_RAN_OUT})
     void refund_that_has_lost_its_run_gets_one(String change) throws InterruptedException {
@@ -143,14 +160,20 @@ class StuckRunTest {
     }
 
     private static WorkflowClient clientThatDescribesAfter(Runnable meanwhile) {
-        var late = new WorkflowClientInterceptorBase() {
+        return clientThatDescribes(asked -> {
+            meanwhile.run();
+            return asked;
+        });
+    }
+
+    private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which) {
+        var interceptor = new WorkflowClientInterceptorBase() {
             @Override
             public WorkflowClientCallsInterceptor workflowClientCallsInterceptor(WorkflowClientCallsInterceptor next) {
                 return new WorkflowClientCallsInterceptorBase(next) {
                     @Override
                     public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
-                        meanwhile.run();
-                        return super.describe(input);
+                        return super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution())));
                     }
                 };
             }
@@ -158,7 +181,7 @@ class StuckRunTest {
         return WorkflowClient.newInstance(
                 client.getWorkflowServiceStubs(),
                 WorkflowClientOptions.newBuilder(client.getOptions())
-                        .setInterceptors(late)
+                        .setInterceptors(interceptor)
                         .build());
     }
 
@@ -171,8 +194,12 @@ class StuckRunTest {
     }
 
     private String start() {
+        return start(WorkflowIds.forRefund(key));
+    }
+
+    private String start(String id) {
         WorkflowOptions options = WorkflowOptions.newBuilder()
-                .setWorkflowId(WorkflowIds.forRefund(key))
+                .setWorkflowId(id)
                 .setTaskQueue(queue)
                 .setWorkflowTaskTimeout(Duration.ofMinutes(2))
                 .build();
