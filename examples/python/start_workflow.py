@@ -9,7 +9,7 @@ import json
 import os
 import sys
 
-from temporalio.client import Client, WithStartWorkflowOperation, WorkflowFailureError, WorkflowUpdateFailedError
+from temporalio.client import Client, RPCTimeoutOrCancelledError, WithStartWorkflowOperation, WorkflowFailureError, WorkflowUpdateFailedError
 from temporalio.common import WorkflowIDConflictPolicy
 from temporalio.service import RPCError
 
@@ -33,19 +33,21 @@ async def refund(key, payment_id, cents):
     stored = False
     while True:
         try:
-            if not stored:
-                start = WithStartWorkflowOperation("RefundWorkflow", request, **workflow)
-                answer = await temporal.execute_update_with_start_workflow("accept", request, start_workflow_operation=start)
-                if answer["code"]:
-                    sys.exit(f"{answer['code']}: {answer['message']}")
-                stored = True
-            # The refund goes on whether or not you wait for it. A start with only its key waits, and asks for no money.
             async with asyncio.timeout(60):
+                if not stored:
+                    start = WithStartWorkflowOperation("RefundWorkflow", request, **workflow)
+                    answer = await temporal.execute_update_with_start_workflow("accept", request, start_workflow_operation=start)
+                    if answer["code"]:
+                        sys.exit(f"{answer['code']}: {answer['message']}")
+                    stored = True
+                # The refund goes on whether or not you wait for it. A start with only its key waits, and asks for no money.
                 result = await temporal.execute_workflow("RefundWorkflow", {"caller": caller, "operationKey": key}, **workflow)
             if result["operationKey"] == key:
                 return result
-        except TimeoutError:
-            print("no outcome yet, so waiting again", file=sys.stderr)
+        except (TimeoutError, RPCTimeoutOrCancelledError):
+            if asyncio.current_task().cancelling():
+                raise  # Ctrl-C, which the SDK reports like a time-out
+            print("no outcome yet" if stored else "no answer yet, so the refund may not be stored", file=sys.stderr)
         except (RPCError, WorkflowFailureError, WorkflowUpdateFailedError) as error:
             # These need a person. After not_found, the database has lost the refund, and perhaps its cancellation too.
             if getattr(error.cause, "type", None) in ("not_found", "workflow_id_invalid", "workflow_timeout_invalid", "body_invalid"):
