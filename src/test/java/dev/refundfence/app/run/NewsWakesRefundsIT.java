@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.intake.IntakeClient;
-import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +29,6 @@ class NewsWakesRefundsIT {
 
     @TempDir
     private Path folder;
-
-
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})

@@ -441,7 +441,8 @@ public final class LockedPayment {
     /** The provider has said that the customer's money has arrived, or will not. */
     public void noteCaptureChanged() {
         // A worker that is reading the payment now is not woken, so it must read again.
-PaymentReads.invalidateRunningReads(this); note(Change.CAPTURE);
+        PaymentReads.invalidateRunningReads(this);
+        note(Change.CAPTURE);
     }
 
     private void beforeCommit() {

@@ -1,14 +1,14 @@
 package dev.refundfence.engine.fence;
 
-import java.util.Collections;
-import java.util.List;
-import dev.refundfence.engine.types.Resolution;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.RefundState;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Cancels refunds that were never sent. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
@@ -34,10 +34,10 @@ public final class CancelRule {
     private static boolean isUnpaidInReview(LockedRefund refund) {
         return refund.state() == RefundState.MANUAL_REVIEW
                 && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
-                && Collections.disjoint(refund.unrejectedProposals(),
+                && Collections.disjoint(
+                        refund.unrejectedProposals(),
                         List.of(Resolution.ALREADY_PAID, Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY));
     }
-
 
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {

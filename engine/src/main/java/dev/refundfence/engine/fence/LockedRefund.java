@@ -1,11 +1,9 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
-import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.ProposalKind;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.RefundKey;
@@ -21,6 +19,8 @@ import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.ProposalKind;
+import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SendRequest;
@@ -184,13 +184,15 @@ public final class LockedRefund {
     }
 
     /** What operators have proposed in the refund's present review, and neither applied nor rejected. */
-List<ProposalKind> unrejectedProposals() {
- return sql.select(REVIEW_RESOLUTIONS.RESOLUTION).from(REVIEW_RESOLUTIONS)
- .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.ATTEMPT.eq(row.getAttempt()))
- .and(REVIEW_RESOLUTIONS.STATUS.in(ProposalStatus.WAITING, ProposalStatus.OUTDATED)).fetch(REVIEW_RESOLUTIONS.RESOLUTION);
-}
+    List<ProposalKind> unrejectedProposals() {
+        return sql.select(REVIEW_RESOLUTIONS.RESOLUTION)
+                .from(REVIEW_RESOLUTIONS)
+                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.ATTEMPT.eq(row.getAttempt()))
+                .and(REVIEW_RESOLUTIONS.STATUS.in(ProposalStatus.WAITING, ProposalStatus.OUTDATED))
+                .fetch(REVIEW_RESOLUTIONS.RESOLUTION);
+    }
 
-boolean hasOutflows() {
+    boolean hasOutflows() {
         return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_payment"), isOwnOutflow());
     }
 

@@ -272,15 +272,13 @@ public final class Resolutions {
                     }
                     if (stored.isAwaitingApproval()) {
                         stored.closeWithStatus(ProposalStatus.REJECTED);
-// The proposal has kept its refund in review, although the cause may be gone.
-locked.rows().lockPayment().note(Change.RECORDS);
+                        // The proposal has kept its refund in review, although the cause may be gone.
+                        locked.rows().lockPayment().note(Change.RECORDS);
                         stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
                     }
                     return TransactionResult.commit(new Rejected(id));
                 });
     }
-
-
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
         stored.closeWithStatus(ProposalStatus.OUTDATED);

@@ -313,25 +313,32 @@ class LostCommitsTest {
         assertThat(tryToSend(refused)).as("one decision is enough").isInstanceOf(Begun.class);
     }
 
-    @Test void the_return_of_one_of_two_equal_refunds_neither_sends_the_other_nor_allows_a_transfer_beside_it() {
- String payment = store.payment();
- failOver();
- passes("11 MINUTE");
- long refused = store.accepted(payment);
- long replacement = store.accepted(payment);
- for (long job : new long[] {refused, replacement}) { tryToSend(job); confirmAbsence(job); }
- store.conclude(store.claimed(replacement), NextAction.SEND, new ProviderOutcome.Succeeded("pr-" + replacement));
- tryToSend(refused);
+    @Test
+    void the_return_of_one_of_two_equal_refunds_neither_sends_the_other_nor_allows_a_transfer_beside_it() {
+        String payment = store.payment();
+        failOver();
+        passes("11 MINUTE");
+        long refused = store.accepted(payment);
+        long replacement = store.accepted(payment);
+        for (long job : new long[] {refused, replacement}) {
+            tryToSend(job);
+            confirmAbsence(job);
+        }
+        store.conclude(store.claimed(replacement), NextAction.SEND, new ProviderOutcome.Succeeded("pr-" + replacement));
+        tryToSend(refused);
 
- store.returned(replacement);
- assertThat(store.rows.job(refused).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
+        store.returned(replacement);
+        assertThat(store.rows.job(refused).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
 
- decide(refused, Resolution.SEND_AGAIN);
- assertThat(tryToSend(refused)).isInstanceOf(Begun.class);
- assertThat(store.standing(replacement).offered()).noneMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY).anyMatch(choice -> choice.resolution() == Resolution.BOTH_OWED);
-}
+        decide(refused, Resolution.SEND_AGAIN);
+        assertThat(tryToSend(refused)).isInstanceOf(Begun.class);
+        assertThat(store.standing(replacement).offered())
+                .noneMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY)
+                .anyMatch(choice -> choice.resolution() == Resolution.BOTH_OWED);
+    }
 
-@Test void repeated_request_of_another_amount_is_not_sent_beside_a_refund_that_a_lost_send_has_paid() {
+    @Test
+    void repeated_request_of_another_amount_is_not_sent_beside_a_refund_that_a_lost_send_has_paid() {
         String payment = store.payment();
         failOver();
         passes("11 MINUTE");

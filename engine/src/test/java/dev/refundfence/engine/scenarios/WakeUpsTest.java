@@ -1,12 +1,12 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.review.ProposalDetails;
-import dev.refundfence.engine.StoreFixture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
@@ -72,43 +72,52 @@ class WakeUpsTest extends ReadablePayment {
         assertThat(turn(job)).isEqualTo("succeeded");
     }
 
-    @Test void approving_a_proposal_that_has_lapsed_does_not_send_its_refund() {
- long job = inReviewBesideDashboardRefund(8_000);
- long proposal = propose(job, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
- lastRefundComesBack();
+    @Test
+    void approving_a_proposal_that_has_lapsed_does_not_send_its_refund() {
+        long job = inReviewBesideDashboardRefund(8_000);
+        long proposal = propose(job, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
+        lastRefundComesBack();
 
- assertThat(store.approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
- store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
+        assertThat(store.approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
+        store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
 
- assertThat(state(job)).isEqualTo("manual_review");
-}
+        assertThat(state(job)).isEqualTo("manual_review");
+    }
 
-@Test void earlier_goodwill_by_an_operator_does_not_keep_a_review() {
- turn(books.askAsOperator(500));
- long job = inReviewBesideDashboardRefund(3_000);
+    @Test
+    void earlier_goodwill_by_an_operator_does_not_keep_a_review() {
+        turn(books.askAsOperator(500));
+        long job = inReviewBesideDashboardRefund(3_000);
 
- lastRefundComesBack();
+        lastRefundComesBack();
 
- assertThat(turn(job)).isEqualTo("succeeded");
-}
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
 
-@Test void a_read_that_the_webhook_of_the_capture_has_overtaken_is_repeated() {
- long job = books.accept(3_000);
- duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
+    @Test
+    void a_read_that_the_webhook_of_the_capture_has_overtaken_is_repeated() {
+        long job = books.accept(3_000);
+        duringRead = () -> books.inbox.wakeRefundsAwaitingCapture(books.source(), List.of(provider.name));
 
- turn(job);
+        turn(job);
 
- assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
-}
+        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
+    }
 
-@Test void a_refund_that_an_operator_has_found_paid_is_not_cancelled() {
- long job = inReviewBesideDashboardRefund(3_000);
- propose(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(store.standing(job).suspects().getFirst().id()));
+    @Test
+    void a_refund_that_an_operator_has_found_paid_is_not_cancelled() {
+        long job = inReviewBesideDashboardRefund(3_000);
+        propose(
+                job,
+                Resolution.ALREADY_PAID,
+                ProposalDetails.ofOutflow(
+                        store.standing(job).suspects().getFirst().id()));
 
- assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
-}
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+    }
 
-@Test void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
+    @Test
+    void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
         long job = inReviewBesideDashboardRefund(3_000);
         books.askAsOperator(3_000);
 
@@ -224,7 +233,8 @@ class WakeUpsTest extends ReadablePayment {
         books.lookUp();
     }
 
-    private long propose(long job, Resolution resolution, Proposal.Details details) { var proposal = store.proposal(job, resolution, details);
+    private long propose(long job, Resolution resolution, Proposal.Details details) {
+        var proposal = store.proposal(job, resolution, details);
         return ((ResolutionAnswer.AwaitingApproval)
                         books.resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE))
                 .id();

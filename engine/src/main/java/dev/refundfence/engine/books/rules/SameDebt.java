@@ -70,8 +70,11 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
             return Verdict.NO;
         }
         if (!refund.isOfSameBatchAs(other) && mayFailoverHideRepeatOf(other)) {
-// A refund that was sent has gone first, so only a transfer in its place must ask.
-return refund.sent() && !(refund.mayBeRepeatedBy(other) && mayBeUnknownToRequester(other)) ? Verdict.POSSIBLE : Verdict.LIKELY; }
+            // A refund that was sent has gone first, so only a transfer in its place must ask.
+            return refund.sent() && !(refund.mayBeRepeatedBy(other) && mayBeUnknownToRequester(other))
+                    ? Verdict.POSSIBLE
+                    : Verdict.LIKELY;
+        }
         if (!refund.mayBeRepeatedBy(other) || (other.state().isClosed() && !other.isReportedToCallerAsPaid())) {
             return Verdict.NO;
         }
@@ -102,19 +105,25 @@ return refund.sent() && !(refund.mayBeRepeatedBy(other) && mayBeUnknownToRequest
      */
     public List<Refund> refundsToAnswerBeforeLeavingReview() {
         return refunds(Verdict.POSSIBLE).stream()
-                .filter(other -> verdictOn(other) == Verdict.LIKELY || mayOperatorHaveReplacedOneByTheOther(other)).toList(); }
+                .filter(other -> verdictOn(other) == Verdict.LIKELY || mayOperatorHaveReplacedOneByTheOther(other))
+                .toList();
+    }
 
-private boolean mayOperatorHaveReplacedOneByTheOther(Refund other) {
- return (other.byOperator() || refund.byOperator()) && !refund.isOfSameBatchAs(other) && wasUnfinishedWhenThisWasRequested(other);
-}
+    private boolean mayOperatorHaveReplacedOneByTheOther(Refund other) {
+        return (other.byOperator() || refund.byOperator())
+                && !refund.isOfSameBatchAs(other)
+                && wasUnfinishedWhenThisWasRequested(other);
+    }
 
-/**
- * For example, after a failover this refund of 30.00 is in review beside an equal one, which then comes back. That one's caller now
- * asks anew, perhaps for another amount, so the return does not make this refund owed.
- */
-public boolean mayRepeatUnpaidRefundAfterFailover() {
- return loss != null && loss.mayIncludeThisRequest() && books.refunds().stream().anyMatch(Refund::endedUnpaid);
-}
+    /**
+     * For example, after a failover this refund of 30.00 is in review beside an equal one, which then comes back. That one's caller now
+     * asks anew, perhaps for another amount, so the return does not make this refund owed.
+     */
+    public boolean mayRepeatUnpaidRefundAfterFailover() {
+        return loss != null
+                && loss.mayIncludeThisRequest()
+                && books.refunds().stream().anyMatch(Refund::endedUnpaid);
+    }
 
     private boolean paysOtherLineOfSameBatch(Outflow outflow) {
         Refund other = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());

@@ -124,7 +124,7 @@ public final class RefundPolicy {
 
     private Decision onPending(Pending pending) {
         // Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key
-// finds nothing either, so the refund is neither failed nor sent again.
+        // finds nothing either, so the refund is neither failed nor sent again.
         if (AbsenceCheck.hasVanished(facts, contract)) {
             return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
         }
@@ -326,7 +326,7 @@ public final class RefundPolicy {
         SendRules.Consequence consequence = SendRules.consequence(notSent.reason());
         boolean mayHavePaid = !facts.undeclinedSendsThatMayHaveArrived().isEmpty();
         // A debit of 100.00 that was on its way and then failed leaves nothing to give back. A payment that is unpaid
-// at first sight goes to review: its id may be that of a failed try, after which the customer has paid.
+        // at first sight goes to review: its id may be that of a failed try, after which the customer has paid.
         if (notSent.reason() == StopReason.CAPTURE_ENDED && facts.hasWaitedForCapture() && !mayHavePaid) {
             return new Fail(notSent.reason().word());
         }
