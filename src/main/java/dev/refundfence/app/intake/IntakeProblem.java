@@ -52,7 +52,7 @@ enum IntakeProblem implements ProblemCode {
      */
     PROVIDER_UNAVAILABLE(503, "Provider unavailable"),
     /**
-     * The payment's {@code earlier_refunds} exceed what was captured, contradict the provider, or name a refund of another payment. Nothing
+     * The payment's {@code earlier_refunds} exceed what was captured, contradict the provider, name a refund of another payment, or list a key that nothing shows as paid. Nothing
      * was stored. Fix the entry that {@code detail} names, and ask for no refund of this payment until then.
      */
     HISTORY_INVALID(422, "Earlier refunds invalid"),

@@ -87,8 +87,7 @@ public enum OperatorProblem implements ProblemCode {
     /** The payment is disputed. A refund by bank transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
     /**
-     * Before a refund by bank transfer the provider must be asked about the payment, and that call failed. Try again. If it keeps failing,
-     * check at the provider yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is proposed already. If
+     * Before a refund by bank transfer the provider must be asked about the payment, and that call failed, or the payment's own money has not arrived. Try again. If the call keeps failing, check at the provider yourself and use {@code record_transfer}, or {@code confirm_outflow} if the transfer is proposed already. If
      * the provider shows nothing as captured, the payment is registered with a wrong id.
      */
     PAYMENT_UNREAD(409, "Payment could not be read"),

@@ -233,7 +233,7 @@ final class BatchCheck {
             }
             payment.row.setOutsideMinor(shown.get().outsideMinor());
         }
-        long left = StoredPayment.of(payment.row).refundableMinor() - payment.earlierLinesMinor;
+        long left = intake.mostThatIsAccepted(payment.row) - payment.earlierLinesMinor;
         if (left <= 0) {
             CheckedLine.markRefused(
                     verdict,

@@ -38,11 +38,14 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -193,8 +196,11 @@ final class EarlierRefundImporter {
                 history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
-            changed |= importOneRefund(
-                    "earlier_refunds[" + i + "]", history.declared().get(i), matches.get(i));
+            String field = "earlier_refunds[" + i + "]";
+            EarlierRefund refund = history.declared().get(i);
+            if (matches.containsKey(i) || !isStoredAsTheOtherKind(field, refund, matches.values())) {
+                changed |= importOneRefund(field, refund, matches.get(i));
+            }
         }
         long after = DifferenceRules.expectedTotal(payment.allBooks());
         long givenBack = after + declaredTransfersMinor();
@@ -207,6 +213,33 @@ final class EarlierRefundImporter {
                     + money(total.minor()) + "; name only refunds that it has made" + OR_PAID_ANOTHER_WAY);
         }
         return changed;
+    }
+
+    /**
+     * For example, 80.00 were loaded at Adyen as a refund without an id, and the next export marks them as a transfer. Under the same key
+     * they count once. Without one they may be two payouts, so the entry is refused.
+     */
+    private boolean isStoredAsTheOtherKind(String field, EarlierRefund refund, Collection<KnownRefund> matched) {
+        Set<String> declaredBefore = payment.allBooks().outflows().stream()
+                .filter(outflow -> isDeclared(outflow) && outflow.lowersBalance() && !outflow.hasProviderRefundId())
+                .map(Outflow::reference)
+                .collect(Collectors.toSet());
+        List<KnownRefund> candidates = storedOrListedByRefundId.values().stream()
+                .filter(other -> declaredBefore.contains(other.reference()) && !matched.contains(other))
+                .filter(other ->
+                        other.paidAnotherWay() != refund.wasPaidAnotherWay() && refund.providerRefundId() == null)
+                .filter(other -> money(refund.amountMinor()).equals(other.amount()))
+                .toList();
+        String key = refund.operationKey();
+        if (key != null && candidates.stream().anyMatch(other -> key.equals(other.operationKey()))) {
+            return true;
+        }
+        if (candidates.stream().anyMatch(other -> key == null || other.operationKey() == null)) {
+            throw invalid(field
+                    + ".paid_another_way: this amount was declared before with the other value, and counts already;"
+                    + " keep that value, or list both entries if the customer got both");
+        }
+        return false;
     }
 
     private long declaredTransfersMinor() {
@@ -226,15 +259,35 @@ final class EarlierRefundImporter {
     private boolean mayBeUnpaidRequest(
             EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
         String key = refund.operationKey();
-        boolean isVerified =
-                total != null || (match != null && (match.hasProviderId() || match.operationKey() != null));
-        if (key == null || isVerified || refund.providerRefundId() != null || refund.wasPaidAnotherWay()) {
+        if (key == null
+                || refund.providerRefundId() != null
+                || refund.wasPaidAnotherWay()
+                || (match != null && match.operationKey() != null)) {
             return false;
         }
+        // For the request's own key, an equal refund at the provider proves nothing: it may be last year's.
+        if (new OperationKey(key).equals(history.requestKey())) {
+            return true;
+        }
+        boolean isShownByProvider = (match != null && match.hasProviderId()) || explainsRefundedTotal();
         Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
-        return new OperationKey(key).equals(history.requestKey())
-                || refund.refundedAt() == null
-                || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY));
+        return !isShownByProvider
+                && (refund.refundedAt() == null || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY)));
+    }
+
+    /** Whether the declared refunds, with those that we have sent, leave nothing of the provider's refunded total unexplained. */
+    private boolean explainsRefundedTotal() {
+        PaymentBooks books = payment.allBooks();
+        long sentMinor = books.outflows().stream()
+                .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed())
+                .filter(outflow -> outflow.paysRefundId() != null && !outflow.assigned() && !isDeclared(outflow))
+                .mapToLong(books::countedMinor)
+                .sum();
+        long declaredMinor = history.declared().stream()
+                .filter(refund -> !refund.wasPaidAnotherWay())
+                .mapToLong(EarlierRefund::amountMinor)
+                .sum();
+        return total != null && sentMinor + declaredMinor >= total.minor();
     }
 
     /**
@@ -257,11 +310,7 @@ final class EarlierRefundImporter {
         if (match != null && match.operationKey() != null) {
             return false;
         }
-        // Example: 80.00 were loaded at Adyen as a refund, and the next export marks them as a transfer. They count
-        // once.
-        if (refund.wasPaidAnotherWay() && requested != null && wasDeclared(requested)) {
-            return false;
-        }
+
         boolean isHistory = key == null ? hasNoRefundRequest : requested == null;
         String reference = match == null ? declaredOrGeneratedId(refund) : match.reference();
         Origin origin = payment.origin(
@@ -330,8 +379,8 @@ final class EarlierRefundImporter {
         if (mayBeUnpaidRequest(refund, match, requested)) {
             throw invalid(field + ".operation_key: nothing shows that " + refund.operationKey()
                     + " was paid; leave the entry out if we are to pay it; if another system has paid it, give its"
-                    + " provider_refund_id, or register the payment first with the refund's refunded_at, which must"
-                    + " be two days old" + OR_PAID_ANOTHER_WAY);
+                    + " provider_refund_id, or register the payment first with the refund's refunded_at: the day on which it was paid, not asked for"
+                    + OR_PAID_ANOTHER_WAY);
         }
         if (match != null && refund.operationKey() != null && requested == null && isAmbiguousMatch(refund, match)) {
             throw invalid(field + ".provider_refund_id is needed, because refund " + match.reference()

@@ -296,6 +296,18 @@ public final class RefundIntake {
                 : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
+    /** What "all" of the payment means, in minor units. For example, 100.00 although an open dispute has taken 40.00, which a win returns. */
+    public long mostThatIsAccepted(PaymentsRecord payment) {
+        long left = StoredPayment.of(payment).refundableMinor();
+        return Disputes.isDisputed(payment)
+                ? left
+                        - payment.getExcessMinor()
+                        + transactions
+                                .read(sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment)))
+                                .outflowsMinor()
+                : left;
+    }
+
     /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
     public boolean needsApproval(PaymentsRecord payment, long amountMinor) {
         return needsApproval(

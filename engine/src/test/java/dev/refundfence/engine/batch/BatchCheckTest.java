@@ -28,6 +28,7 @@ import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.ReportedRefund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,21 @@ class BatchCheckTest {
         assertThat(shop.reports.lines(id, null, 500, 2))
                 .extracting(LineResult::amount, LineResult::code)
                 .containsExactly(tuple(new Money(8_500, "EUR"), null), tuple(null, "payment_conflict"));
+    }
+
+    @Test
+    void all_includes_what_an_open_dispute_has_taken() {
+        String payment = shop.store.payment();
+        shop.store.disputes.setDisputed(SHOP, payment, true);
+        shop.store.disputes.storeChargeback(
+                LEDGER,
+                ACCOUNT,
+                new ReportedRefund(
+                        "dp", List.of("debit-" + payment), new Money(4_000, "EUR"), ReportedRefund.Status.SUCCEEDED));
+
+        long id = shop.checked(ANN, List.of(line("all", payment, null)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::amount).containsExactly(new Money(10_000, "EUR"));
     }
 
     @Test

@@ -455,4 +455,30 @@ class HistoryTest extends PaymentWithAPast {
     void transfers_above_the_capture_are_refused() {
         assertIsInvalid("110.00 EUR would be refunded", whole, new EarlierRefund(8_000, null, null, null, true));
     }
+
+    @Test
+    void an_equal_refund_at_the_provider_does_not_pay_a_request_that_lists_itself() {
+        var carried = payment(id, euros(10_000), new EarlierRefund(3_000, null, null, key("new")));
+
+        assertThat(ask("new", 3_000, carried)).isInstanceOf(AcceptAnswer.Refused.class);
+    }
+
+    @Test
+    void a_transfer_in_place_of_a_declared_refund_with_an_id_counts_beside_it_until_that_is_known_to_have_failed() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, old.id, key("old")));
+
+        register(new EarlierRefund(3_000, LONG_AGO, null, key("old"), true));
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
+    void a_refund_without_a_key_is_not_counted_again_as_a_transfer() {
+        isReadable = false;
+        register(new EarlierRefund(3_000, LONG_AGO, null, null));
+
+        assertIsInvalid("declared before", new EarlierRefund(3_000, LONG_AGO, null, null, true));
+    }
 }
