@@ -116,7 +116,7 @@ final class ChangeOver {
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
         requireNotRaised(payment, before, refusal);
         if (refusal != null) {
-            if (how.equals("whole") && !mayBeRefused(payment)) {
+            if (how.equals("whole") && !violations.excuseIf(mayBeRefused(payment), Excuse.HISTORY_UNCLEAR)) {
                 violations.add("P6 a true and complete declaration is refused", refusal);
             }
             return true;
@@ -128,7 +128,7 @@ final class ChangeOver {
             violations.addLast("M8 a declaration is accepted that the provider's list contradicts", how);
         }
         if (isLie) {
-            mislead();
+            mislead(Excuse.FALSE_DECLARATION);
         }
         // The entry with the wrong amount names no true refund.
         for (int i = how.equals("wrong_amount") ? 1 : 0; i < named.size(); i++) {
@@ -178,10 +178,10 @@ final class ChangeOver {
         for (int each = 0; each < Truth.PAYMENTS; each++) {
             // The read may show that money has come back, or that a report was false.
             boolean readHasNews = story.contract().canReadRefundsOfPayment()
-                    && (truth.doubts(each).contains(Doubt.FALSE_INPUT)
+                    && (truth.hasDoubt(each, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
                             || !truth.payoutsOf(payment, payout -> !payout.isLive())
                                     .isEmpty());
-            if (!readHasNews && after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE)) {
+            if (after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE) && !violations.excuseIf(readHasNews, Excuse.READ_HAS_NEWS)) {
                 violations.addLast("M8 a declaration raises what is refundable", change);
             }
         }
@@ -194,7 +194,7 @@ final class ChangeOver {
                 && (!truth.requestsOf(payment).isEmpty() || truth.booksAreMisled || truth.hasFault());
         return truth.silent
                 || totalIsUnclear
-                || truth.doubts(payment).contains(Doubt.FALSE_INPUT)
+                || truth.hasDoubt(payment, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
                 || old.stream().anyMatch(payout -> !payout.isLive() || payout.revivals > 0)
                 || truth.gone(payment, Payout::isRefund) > truth.captured[payment]
                 || !truth.payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold)
@@ -206,7 +206,7 @@ final class ChangeOver {
         if (entry.providerRefundId() != null) {
             payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
         } else if (!canBeMatched(payout, entry, wasReported)) {
-            mislead();
+            mislead(Excuse.AMBIGUOUS_DECLARATION);
         }
         if (payout.isLive() && payout.revivals == 0) {
             truth.tell(payout);
@@ -222,7 +222,7 @@ final class ChangeOver {
         payout.request = asked == null ? truth.history(payout) : asked;
         // The shop cannot tell whether the product has kept a refused request, and so what the key has become.
         if (payout.request.acceptedAt == 0) {
-            violations.endWithoutVerdict();
+            violations.endWithoutVerdict(Excuse.REFUSED_KEY_DECLARED);
         }
     }
 
@@ -240,7 +240,8 @@ final class ChangeOver {
                         truth.now.minus(story.contract().lookup().visibilityDelay()));
     }
 
-    private void mislead() {
+    private void mislead(Excuse why) {
+violations.excuse(why);
         truth.booksAreMisled = true;
         truth.hasTrouble = true;
         truth.doubtAllPayments(Doubt.FALSE_INPUT);

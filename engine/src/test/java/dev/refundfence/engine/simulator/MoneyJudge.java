@@ -1,5 +1,8 @@
 package dev.refundfence.engine.simulator;
 
+import java.time.temporal.ChronoUnit;
+import dev.refundfence.engine.simulator.Product.Plan;
+import dev.refundfence.engine.simulator.Truth.Doubt;
 import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.engine.simulator.Desk.Case;
@@ -30,6 +33,7 @@ final class MoneyJudge {
     private final ProviderContract contract;
     private final Violations violations;
     private final Runnable callersListen;
+private final Knowledge knowledge;
 
     MoneyJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
         this.truth = truth;
@@ -37,6 +41,7 @@ final class MoneyJudge {
         this.violations = violations;
         this.callersListen = callersListen;
         contract = story.contract();
+knowledge = new Knowledge(truth, story);
     }
 
     void paid(Request request) {
@@ -111,8 +116,7 @@ final class MoneyJudge {
         if (request.cancelIsRemembered) {
             broken("M3 a transfer is accepted unwarned for a refund that its caller has cancelled", request.key);
         }
-        if (!warned) {
-            for (Payout earlier : knownToHavePaid(request)) {
+        for (Payout earlier : knownToHavePaid(request)) { if (!violations.excuseIf(warned, Excuse.OPERATORS_WERE_WARNED)) {
                 broken(
                         "M3 a transfer is accepted unwarned for a debt that is paid by " + describe(earlier),
                         request.key + " after " + name(earlier));
@@ -131,7 +135,7 @@ final class MoneyJudge {
             return true;
         }
         if (payout.way == Way.SENT && payout.revivals == 0) {
-            return payout.request != request && isOpenSend(payout);
+            return payout.request != request && !violations.excuseIf(!isOpenSend(payout), Excuse.NEVER_REPORTED);
         }
         // A return that nobody has reported can hide a refund in the payment's total.
         boolean mayBeHidden = !truth.payoutsOf(
@@ -146,7 +150,7 @@ final class MoneyJudge {
         Instant listedAt = payout.madeAt.plus(contract.lookup().visibilityDelay());
         boolean isUnlisted =
                 story.isAt(Brand.PAYPAL) && payout.isRefund() && listedAt.isAfter(truth.now.minusSeconds(10));
-        return contract.capabilities().readsPayment() && !mayBeHidden && !isUnlisted;
+        return !violations.excuseIf(!contract.capabilities().readsPayment(), Excuse.NEVER_REPORTED) && !violations.excuseIf(mayBeHidden, Excuse.HIDDEN_IN_TOTAL) && !violations.excuseIf(isUnlisted, Excuse.NOT_LISTED_YET);
     }
 
     /**
@@ -154,8 +158,7 @@ final class MoneyJudge {
      * provider without keys dates no refund, so there any smaller amount may be that old.
      */
     private boolean isKnownGap(Payout payout, Request request) {
-        // The shop has said that it was for another debt, and has not given its key.
-        if (payout.isHistory && payout.keyedAt == 0) {
+        if (violations.excuseIf(payout.isHistory && payout.keyedAt == 0, Excuse.DECLARED_WITHOUT_KEY)) {
             return true;
         }
         if (payout.cents == request.cents
@@ -166,7 +169,7 @@ final class MoneyJudge {
         boolean wasKnown = payout.toldAt > 0 && accepted.stream().noneMatch(other -> other.acceptedAt < payout.toldAt);
         boolean isOld = payout.way == Way.DASHBOARD
                 && accepted.stream().allMatch(other -> !other.askedAt.isBefore(payout.madeAt.plus(LONG_BEFORE)));
-        return wasKnown || isOld || (contract.looksUpByDifference() && payout.cents < request.cents);
+        return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT) || violations.excuseIf(contract.looksUpByDifference() && payout.cents < request.cents, Excuse.ONLY_A_TOTAL);
     }
 
     /**
@@ -193,6 +196,7 @@ final class MoneyJudge {
                         && truth.requestsOf(payout.payment()).stream()
                                 .noneMatch(other -> other != request && other.wasUnanswered));
         if (nothingIsLeft || (contract.account().onlyRefunder() && !isDisproved)) {
+violations.excuse(Excuse.ONLY_A_TOTAL);
             others.stream()
                     .filter(payout -> !payout.madeAt.isBefore(request.sentTime))
                     .forEach(payout -> payout.request = request);
@@ -224,12 +228,59 @@ final class MoneyJudge {
                 truth.requests(other -> other.acceptedAt > 0 && (other.asker == Asker.SHOP || other.approved)).stream()
                         .mapToLong(other -> other.cents)
                         .sum();
-        if (!truth.hasFault() && used + request.cents <= Truth.DAILY_LIMIT) {
+        if (used + request.cents <= Truth.DAILY_LIMIT && !violations.excuseIf(truth.mistake != null || truth.hasDoubt(0, Doubt.FALSE_INPUT), Excuse.FALSE_INPUT)) {
             broken("M7 a refund within the daily limit is refused", request.key + " after " + euros(used));
         }
     }
 
-    /** How much of the payment the product can know to be captured. */
+    /** A request is refused for another cause than the daily limit, and not by a stored refusal. */
+void refused(Request request, Plan plan) {
+int payment = request.payment();
+long taken = knowledge.mostTaken(payment, plan);
+if (taken + request.cents <= truth.stated[payment] && !violations.excuse(knowledge.excuse(payment, plan)) && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
+violations.add("M7 a refund that fits is refused" + (truth.mayLookDisputed(payment) ? " during a dispute" : ""), request.key + " after " + euros(taken));
+}
+}
+
+void accepted(Request request, Plan plan) {
+int payment = request.payment();
+long taken = knowledge.leastTaken(payment, plan);
+if (taken > truth.captured[payment] && !mayLackMoney(payment, plan)) {
+violations.add("M2 a refund is accepted that exceeds the captured amount", request.key + " makes " + euros(taken));
+}
+Instant today = truth.now.truncatedTo(ChronoUnit.DAYS);
+long used = truth.requests(other -> other.asker == Asker.SHOP && other.acceptedAt > 0 && !other.isHistory && !other.inKronur && !other.heard.isUnpaid() && !other.askedAt.isBefore(today)).stream().mapToLong(other -> other.cents).sum();
+if (used > Truth.DAILY_LIMIT) {
+violations.add("M2 a refund is accepted beyond the daily limit", request.key + " makes " + euros(used));
+}
+}
+
+/** Whenever the workers have done all that is due. */
+void idle(Plan plan) {
+plan.taken().forEach((payment, taken) -> {
+if (taken > knowledge.mostTaken(payment, plan) && !violations.excuse(knowledge.excuse(payment, plan))) {
+violations.add("M4 the balance counts money that is neither reserved nor gone", euros(taken));
+}
+if (taken < knowledge.leastTaken(payment, plan) && !mayLackMoney(payment, plan)) {
+violations.add("M4 the balance lacks money that the product was shown", euros(taken));
+}
+});
+}
+
+private boolean mayLackMoney(int payment, Plan plan) {
+return violations.excuse(knowledge.excuse(payment, plan)) || violations.excuseIf(contract.looksUpByDifference() && truth.hasPayout(payment, payout -> payout.isRefund() && (payout.way == Way.DASHBOARD || payout.request.sendFaults > 0)), Excuse.ONLY_A_TOTAL);
+}
+
+/** A caller hears that a refund has failed. */
+void reportedAsFailed(Request request) {
+boolean hasCause = request.refusal != null || request.closedByHand || request.inKronur || request.wasRefused
+|| truth.hasPayout(request.payment(), payout -> payout.way == Way.DISPUTE ? payout.wasEverPaid : payout.request == request && (!payout.isLive() || payout.revivals > 0 || payout.keyedAt > 0));
+if (!hasCause && !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_INPUT, Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+violations.add("M7 a refund fails that nobody has refused", request.key);
+}
+}
+
+/** How much of the payment the product can know to be captured. */
     long knownCapture(int payment) {
         return story.showsCapture() && truth.mistake == null ? truth.captured[payment] : truth.stated[payment];
     }
@@ -256,8 +307,7 @@ final class MoneyJudge {
         long taken = truth.asked(request.payment(), other -> other != request && !other.heard.isUnpaid());
         if (!truth.hasFault()
                 && request.acceptedAt == 0
-                && !request.didNotFit
-                && taken + request.cents <= Truth.CAPTURED) {
+                && taken + request.cents <= Truth.CAPTURED && !violations.excuseIf(request.didNotFit, Excuse.STORED_REFUSAL)) {
             broken("M7 a refund that fits is refused for good", request.key + " after " + euros(taken));
         }
     }
@@ -288,7 +338,15 @@ final class MoneyJudge {
         }
     }
 
-    /** When all work has ended and the true file is uploaded, before its cases are closed. */
+    /** The product was shown how each of this payment's payouts ended, so its callers must know that without any file. */
+void upToDate(int payment) {
+for (Request request : truth.requests(any -> any.payment() == payment && any.acceptedAt > 0)) {
+String difference = difference(request);
+if (difference != null) { broken("M4 until a file comes, a refund " + request.heard.words + ", but " + difference, request.key); }
+}
+}
+
+/** When all work has ended and the true file is uploaded, before its cases are closed. */
     void atRest(IntFunction<Books> books, List<Case> cases) {
         if (!truth.hasFault()) {
             truth.requests(request -> request.heard == Heard.FAILED)
@@ -309,13 +367,13 @@ final class MoneyJudge {
 
     private void compare(String rule, IntFunction<Books> books, List<Case> cases) {
         for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
-            String difference = cases.stream().anyMatch(open -> isAbout(open, request)) ? null : difference(request);
-            if (difference != null) {
+            String difference = difference(request);
+if (difference != null && !violations.excuseIf(cases.stream().anyMatch(open -> isAbout(open, request)), Excuse.CASE_IS_OPEN)) {
                 broken(rule + "a refund " + request.heard.words + ", but " + difference, request.key);
             }
         }
         for (int payment : truth.paymentsInUse()) {
-            if (about(payment, cases).isEmpty() && !truth.currencyMisstated) {
+            if (!violations.excuseIf(truth.currencyMisstated, Excuse.WRONG_REGISTRATION_STAYS) && !violations.excuseIf(!about(payment, cases).isEmpty(), Excuse.CASE_IS_OPEN)) {
                 compare(rule, books.apply(payment), truth.gone(payment, any -> true));
             }
         }

@@ -31,7 +31,7 @@ record Move(Kind kind, String how, int which) {
         NEXT_SEND(
                 65,
                 8,
-                "pending pending pending reply_lost reply_lost request_lost request_lost request_late rate_limited rate_limited declined no_funds fails pays_less pays_more"),
+                "pending pending pending overtaken reply_lost reply_lost request_lost request_lost request_late rate_limited rate_limited declined no_funds fails pays_less pays_more"),
         LOOK_UPS(15, 2, "silent silent answered"),
         COMPLETE(70, 10, ""),
         RETURN(50, 8, "failed reversed"),
@@ -41,7 +41,7 @@ record Move(Kind kind, String how, int which) {
         END_DISPUTE(60, 5, "lost won"),
         REOPEN(30, 5, ""),
         PARTIAL_CAPTURE(3, 4, ""),
-        WEBHOOKS(35, 3, "lost lost late late thin totals prompt"),
+        WEBHOOKS(35, 3, "lost lost late late thin totals early prompt"),
         DELIVER(70, 10, "once twice forged"),
         // The workers, and time
         STALL(25, 4, "after_claim in_call before_write"),

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.simulator;
 
+import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Desk.Answer;
 import dev.refundfence.engine.simulator.Desk.Command;
 import dev.refundfence.engine.simulator.Desk.Listed;
@@ -365,7 +366,8 @@ final class Operators {
     private void record(Page page, Command command, String reason, String line) {
         truth.fault(line);
         truth.decisions.add(new Decision(page.payment(), command.verb(), reason));
-        if (reason == null) {
+        if (command.verb() == Verb.BOOK && command.id().endsWith("x")) { truth.doubt(page.payment(), Doubt.FALSE_INPUT); }
+if (reason == null) {
             truth.doubt(page.payment(), Doubt.OPERATORS_ACT);
         }
     }
@@ -384,6 +386,9 @@ final class Operators {
     }
 
     private void applied(Page page, Command command) {
+if (command.verb() == Verb.ACCEPT && page.differences().stream().anyMatch(open -> open.id() == command.number() && open.topic() == Topic.TOO_MUCH_PAID)) {
+truth.payoutsOf(page.payment(), payout -> payout.toldAt > 0 || page.outflows().stream().anyMatch(listed -> listed.reference().equals(payout.id))).forEach(payout -> payout.wasInAcceptedCase = true);
+}
         Request request = page.request();
         if (request == null) {
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
@@ -391,7 +396,8 @@ final class Operators {
         }
         request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
-        if (command.verb() == Verb.SEND_AGAIN) {
+        if (command.verb() == Verb.BOTH_OWED) { request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0)); }
+if (command.verb() == Verb.SEND_AGAIN) {
             request.metSilence = truth.silent;
         }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.simulator;
 
+import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Desk.Case;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Doubt;
@@ -35,7 +36,9 @@ final class Play implements Workers.Surroundings {
     private final Violations violations = new Violations(truth);
     private final MoneyJudge money;
     private final ProgressJudge progress;
-    private final Provider provider;
+    private final InboxJudge inbox;
+private final DebtJudge debts;
+private final Provider provider;
     private final Workers workers;
     private final Product product;
     private final Desk desk;
@@ -54,7 +57,9 @@ final class Play implements Workers.Surroundings {
         this.moves = moves;
         money = new MoneyJudge(truth, story, violations, this::callersListen);
         progress = new ProgressJudge(truth, story, violations, this::callersListen);
-        provider = new Provider(truth, story, money);
+        inbox = new InboxJudge(truth, story, violations, progress);
+debts = new DebtJudge(truth, story, violations);
+provider = new Provider(truth, story, money);
         workers = new Workers(
                 truth,
                 provider,
@@ -68,7 +73,7 @@ final class Play implements Workers.Surroundings {
         pauses = new Pauses(truth, desk);
         uploads = new Uploads(truth, story, desk);
         registrar = new Registrar(truth, story, provider, product, violations);
-        shop = new Shop(truth, product, registrar, money);
+        shop = new Shop(truth, product, registrar, money, progress);
         changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
@@ -85,7 +90,7 @@ final class Play implements Workers.Surroundings {
             violations.addLast("an exception: " + e.getClass().getSimpleName(), Result.stackTrace(e));
         }
         callersListen();
-        return new Result(story.with(played), violations.all(), violations.lines(), outcome(), decisions());
+        return new Result(story.with(played), violations.all(), violations.lines(), outcome(), decisions(), violations.excuses(), violations.doubts());
     }
 
     private void playWhile(BooleanSupplier goOn) {
@@ -168,6 +173,9 @@ final class Play implements Workers.Surroundings {
     }
 
     @Override
+public void workersAreIdle(Plan plan) { money.idle(plan); debts.idle(plan); progress.idle(plan); inbox.idle(plan); }
+
+@Override
     public void shopReports(Provider.Shown dispute) {
         shop.report(dispute);
     }
@@ -200,7 +208,9 @@ final class Play implements Workers.Surroundings {
     private void end() {
         workers.calmDown();
         failover.failOver();
-        truth.say("The faults stop.");
+        shop.listen();
+debts.requireInInbox(workers.plan(), desk::inbox);
+truth.say("The faults stop.");
         registrar.catchUp();
         provider.calmDown();
         workers.work();
@@ -210,6 +220,7 @@ final class Play implements Workers.Surroundings {
         failover.coverGap();
         settle();
         if (truth.booksAreMisled) {
+debts.atRest(workers.plan(), desk::inbox);
             product.audit().forEach(money::miscounted);
             return;
         }
@@ -218,7 +229,9 @@ final class Play implements Workers.Surroundings {
             shop.repeatRefused();
             settle();
         }
-        money.beforeFile(product::books, cases());
+        debts.requireInInbox(workers.plan(), desk::inbox);
+progress.beforeFile(workers.plan());
+money.beforeFile(product::books, cases());
         closeCases();
         uploadLastFile();
         if (violations.endTheStory()) {
@@ -230,14 +243,17 @@ final class Play implements Workers.Surroundings {
             product.audit().forEach(money::miscounted);
             money.afterClosing(product::books, cases());
         }
-        progress.atEnd();
+        debts.atRest(workers.plan(), desk::inbox);
+debts.atEnd(workers.plan(), product::announcedOutsideMoney);
+progress.atEnd();
     }
 
     private void uploadLastFile() {
         List<Integer> upToDate = truth.paymentsInUse().stream()
                 .filter(payment -> progress.isUpToDate(payment, workers.plan()))
                 .toList();
-        if (!violations.endTheStory() && uploads.uploadTrueFile()) {
+        upToDate.forEach(money::upToDate);
+if (!violations.endTheStory() && uploads.uploadTrueFile()) {
             settle();
             closeDisputes();
             progress.afterFileWithoutNews(upToDate, workers.plan().cases());

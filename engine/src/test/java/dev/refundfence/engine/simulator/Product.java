@@ -103,19 +103,27 @@ class Product {
 
     /** The columns are those of {@link Row}. */
     private static final String PLAN = """
-            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at), COALESCE(review_reason, waits_for),
-                state, due_at IS NOT NULL OR (attempt = 0 AND first_sent_at IS NOT NULL) FROM refund_jobs WHERE NOT refused
-            UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
-                FROM outflows WHERE next_look_up_at IS NOT NULL
-            UNION ALL SELECT 'look-up', 0, payment_id, NULL, read_due_at, NULL, NULL, r.overdue <=> FALSE
-                FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id) WHERE read_due_at IS NOT NULL
-            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE
-                FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
-            UNION ALL SELECT 'disputed', 0, payment_id, NULL, NULL, NULL, NULL, FALSE FROM payments WHERE marked_disputed OR dispute_open""";
+            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
+                   COALESCE(review_reason, waits_for), state, due_at IS NOT NULL OR (attempt = 0 AND first_sent_at IS NOT NULL),
+                   (SELECT type FROM outbox_events e WHERE e.job_id = j.id ORDER BY e.id DESC LIMIT 1)
+              FROM refund_jobs j WHERE NOT refused
+            UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
+              FROM outflows WHERE next_look_up_at IS NOT NULL
+            UNION ALL SELECT 'unchecked', 0, payment_id, NULL, NULL, NULL, NULL, FALSE, NULL
+              FROM outflows WHERE state = 'reported' OR (hint IS NOT NULL AND NOT (state = 'reversed' AND hint = 'failed'))
+            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
+              FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
+            UNION ALL SELECT 'payment', reserved_minor + refunded_minor + outside_minor, payment_id, NULL, read_due_at,
+                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open, NULL
+              FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id)""";
 
-    /** {@code flag}: whether a refund is in the dispatcher's queue or was declared, or whether a look-up is for a hint. */
+    /**
+     * One row of {@link #PLAN}. Of a payment, {@code id} is what is taken of it, and {@code state} is that of its requested read.
+     *
+     * @param flag whether a refund is in the dispatcher's queue or was declared, a look-up is for a hint, or a payment is disputed
+     */
     private record Row(
-            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag) {
+            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag, String lastEvent) {
 
         static Row of(ResultSet row) throws SQLException {
             LocalDateTime at = row.getObject(5, LocalDateTime.class);
@@ -127,7 +135,7 @@ class Product {
                     at == null ? null : at.toInstant(ZoneOffset.UTC),
                     row.getString(6),
                     row.getString(7),
-                    row.getBoolean(8));
+                    row.getBoolean(8), row.getString(9));
         }
     }
 
@@ -166,7 +174,13 @@ class Product {
     record Books(long gone, long reserved) {}
 
     /** A refund that is open and not in review. {@code dueAt}: when a worker may claim it; null while it is held. */
-    record Open(String key, Instant dueAt, boolean awaitsApproval) {}
+    record Open(String key, Instant dueAt, String waitsFor) {
+
+boolean awaitsApproval() { return new WaitsFor.Held(HoldReason.APPROVAL).word().equals(waitsFor); }
+}
+
+/** An accepted refund. {@code lastEvent}: the type of its newest event; null if it has none. */
+record Stored(RefundState state, String lastEvent) {}
 
     /**
      * The look-up of outflow {@code id}, or a read of {@code payment} if that is not null.
@@ -181,8 +195,16 @@ class Product {
      * @param refunds the oldest first
      * @param cases the reviews and cases, without their proposals
      * @param disputed the payments that take no refund because of a dispute
+     * @param unchecked the payments with a report that the product has yet to confirm or refute
+     * @param taken by payment, all that is reserved or has left
      */
-    record Plan(List<Open> refunds, List<LookUp> lookUps, List<Case> cases, Set<Integer> disputed) {
+    record Plan(List<Open> refunds, List<LookUp> lookUps, List<Case> cases, Set<Integer> disputed, Set<Integer> unchecked, Map<Integer, Long> taken, Map<String, Stored> stored) {
+
+boolean isIn(Request request, RefundState... anyOf) {
+return stored.containsKey(request.key) && List.of(anyOf).contains(stored.get(request.key).state());
+}
+
+boolean isOpen(Request request) { return isIn(request, RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW); }
 
         boolean waitsForWorkers(Request request) {
             return refunds.stream().anyMatch(open -> open.key().equals(request.key) && !open.awaitsApproval());
@@ -404,7 +426,17 @@ class Product {
                 refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
     }
 
-    /** Whether the refund is shown as paid or as open; null if it is neither. */
+    /** The ids of the outside money that the shop's events have announced, and have not taken back. */
+Set<String> announcedOutsideMoney() {
+Set<String> ids = new HashSet<>();
+stage.observe("SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id", row -> {
+String id = Json.parse(row.getString(2)).string("reference");
+return row.getString(1).equals("outside.booked") ? ids.add(id) : ids.remove(id);
+});
+return ids;
+}
+
+/** Whether the refund is shown as paid or as open; null if it is neither. */
     Heard read(Request request) {
         String query = "SELECT state FROM refund_jobs WHERE operation_key = '" + request.key + "'";
         RefundState state =
@@ -446,7 +478,7 @@ class Product {
     Plan plan() {
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
-            plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>());
+            plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), new HashMap<>());
             stage.observe(PLAN, Row::of).stream()
                     .sorted(Comparator.comparing(Row::id))
                     .forEach(this::addToPlan);
@@ -458,9 +490,11 @@ class Product {
         switch (row.kind()) {
             case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
             case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
-            case "disputed" -> plan.disputed().add(payment(row.payment()));
+            case "unchecked" -> plan.unchecked().addAll(row.payment() == null ? truth.paymentsInUse() : List.of(payment(row.payment())));
+case "payment" -> addPaymentToPlan(row);
             default -> {
                 RefundState state = RefundState.of(row.state());
+plan.stored().put(row.key(), new Stored(state, row.lastEvent()));
                 if (!row.flag()) {
                     requireThatItsWorkflowKnows(row.id(), state);
                 }
@@ -468,18 +502,21 @@ class Product {
                     plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
                 } else if (!state.isClosed()) {
                     plan.refunds()
-                            .add(new Open(
-                                    row.key(),
-                                    row.at(),
-                                    new WaitsFor.Held(HoldReason.APPROVAL)
-                                            .word()
-                                            .equals(row.reason())));
+                            .add(new Open(row.key(), row.at(), row.reason()));
                 }
             }
         }
     }
 
-    /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
+    private void addPaymentToPlan(Row row) {
+int payment = payment(row.payment());
+plan.taken().put(payment, row.id());
+if (row.at() != null) { plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state()))); }
+if (row.state() != null) { plan.unchecked().add(payment); }
+if (row.flag()) { plan.disputed().add(payment); }
+}
+
+/** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
     private void requireThatItsWorkflowKnows(long job, RefundState state) {
         RefundStatus seen = seenByWorkflows.get(job);
         if (seen == null || seen.dueIn() != null || seen.state() != state) {

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.simulator;
 
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Desk.Case;
 import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Product.Plan;
@@ -22,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks the invariants P1 to P5 (docs/how-to/test.md) against the {@link Truth}. It demands only what is certainly possible: wherever a
+ * Checks the invariants P1 to P4 (docs/how-to/test.md) against the {@link Truth}. It demands only what is certainly possible: wherever a
  * careful engineer might hesitate, there is a {@link Doubt}.
  */
 final class ProgressJudge {
@@ -33,7 +35,10 @@ final class ProgressJudge {
     /** A report that nothing confirms may stop sends for a day, and the simulator's workers then run only every few days. */
     private static final Duration LONGEST_WAIT_IN_DOUBT = Duration.ofDays(5);
 
-    /** The product judges a payout's date with a day's margin. */
+    /** How soon after news the product must act. No poll is this frequent. */
+private static final Duration AT_ONCE = Duration.ofSeconds(5);
+
+/** The product judges a payout's date with a day's margin. */
     private static final Duration OLD = Duration.ofHours(36);
 
     private final Truth truth;
@@ -43,8 +48,7 @@ final class ProgressJudge {
     private final Runnable callersListen;
     private final Map<Request, Instant> waitsWithoutCauseSince = new HashMap<>();
 
-    /** The payments on which the last file has opened an accepted case again. Each is allowed one more decision. */
-    private final Set<Integer> reopenedByFile = new HashSet<>();
+    private final Knowledge knowledge;
 
     ProgressJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
         this.truth = truth;
@@ -52,6 +56,7 @@ final class ProgressJudge {
         this.violations = violations;
         this.callersListen = callersListen;
         contract = story.contract();
+knowledge = new Knowledge(truth, story);
     }
 
     /** All that has justified a person on this payment so far. */
@@ -158,7 +163,7 @@ final class ProgressJudge {
             }
             Duration waited =
                     Duration.between(waitsWithoutCauseSince.computeIfAbsent(request, any -> truth.now), nextWork);
-            if (waited.compareTo(LONGEST_WAIT) > 0 && waited.compareTo(longestWait(request)) > 0) {
+            if (waited.compareTo(longestWait()) > 0 && !violations.excuseIf(waited.compareTo(LONGEST_WAIT_IN_DOUBT) <= 0 && !isPlain(request), Excuse.SLOW_ROUNDS)) {
                 violations.add(
                         "P4 a refund waits without a cause "
                                 + (request.sends == 0 ? "for its send" : "for its booking"),
@@ -171,11 +176,12 @@ final class ProgressJudge {
         return payout.status == Status.PENDING || (story.isAt(Brand.ADYEN) && !payout.statusIsTold);
     }
 
-    private Duration longestWait(Request request) {
+    private Duration longestWait() { return LONGEST_WAIT.plus(contract.lookup().visibilityDelay()); }
+
+private boolean isPlain(Request request) {
         Set<Doubt> doubts = doubts(request.payment());
         doubts.remove(Doubt.DISPUTE);
-        boolean isPlain = doubts.isEmpty() && !(story.isArchetype() && truth.hasFault());
-        return isPlain ? LONGEST_WAIT.plus(contract.lookup().visibilityDelay()) : LONGEST_WAIT_IN_DOUBT;
+        return doubts.isEmpty() && !(story.isArchetype() && truth.hasFault());
     }
 
     private boolean hasCauseToWait(Request request) {
@@ -194,10 +200,7 @@ final class ProgressJudge {
             return truth.sentFor(request).stream()
                     .noneMatch(payout -> payout.status == Status.PAID && payout.statusIsTold);
         }
-        boolean mayLookDisputed = !truth.payoutsOf(
-                        payment,
-                        payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold))
-                .isEmpty();
+        
         // Without keys, one refund of a payment is under way at a time.
         boolean waitsForItsTurn = contract.looksUpByDifference()
                 && truth.requestsOf(payment).stream()
@@ -205,61 +208,80 @@ final class ProgressJudge {
                                 && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
         return truth.paused
                 || request.awaitsApproval()
-                || truth.marked.contains(payment)
-                || mayLookDisputed
+                || truth.mayLookDisputed(payment)
                 || waitsForItsTurn;
     }
 
     /** Whenever the workers have done all that is due. */
-    void listed(List<Case> cases) {
-        for (Case open : cases) {
-            String detail = open.key() == null ? "payment " + open.payment() : open.key();
-            if (!(story.isArchetype() && truth.hasTrouble)
-                    && doubts(open.payment()).isEmpty()
-                    && !staysInReviewAfterReturn(open)) {
-                violations.add("P1 a person is asked without a doubt: " + open.reason(), detail);
-            }
-            if (open.key() != null && truth.failedOverAt == null) {
-                requireTrueReason(truth.request(open.key()), open);
-            }
-        }
-    }
+    void idle(Plan plan) {
+for (Open open : plan.refunds()) {
+Request request = truth.request(open.key());
+if (isDueWithin(open.dueAt(), AT_ONCE) || !plan.isIn(request, RefundState.READY)) { continue; }
+if (hasEndedByWebhook(request)) {
+requireLookUp(request, open, plan);
+} else if (sleepsWithoutCause(request, open, plan) && !violations.excuse(knowledge.excuse(request.payment(), plan))) {
+violations.add("P4 a refund sleeps although its cause is gone: " + open.waitsFor(), request.key + " until " + open.dueAt());
+}
+}
+}
 
-    /** A known limit (docs/explanation/limits.md): a return makes room for a refund, but does not end its review. */
-    private boolean staysInReviewAfterReturn(Case open) {
-        return open.key() != null
-                && open.reason().equals("exceeds_refundable")
-                && truth.request(open.key()).lackedRoomUntilReturn;
-    }
+private boolean isDueWithin(Instant dueAt, Duration time) { return dueAt != null && !dueAt.isAfter(truth.now.plus(time)); }
 
-    private void requireTrueReason(Request request, Case review) {
-        if (review.topic() == Topic.MAY_BE_SENT
-                && request.sends == 0
-                && !truth.doubts(request.payment()).contains(Doubt.FALSE_INPUT)) {
-            violations.add("P5 a refund that was never sent is listed as " + review.reason(), request.key);
-        }
-        boolean neverAnswers = story.isArchetype() && contract.lookup().ways().isEmpty();
-        if (review.topic() == Topic.UNREACHABLE && !request.metSilence && !neverAnswers) {
-            violations.add("P5 a provider that answers is listed as unreachable", request.key);
-        }
-    }
+/** A failure ends a refund only if no other send of it can have paid. */
+private boolean hasEndedByWebhook(Request request) {
+return truth.hasPayout(request.payment(), own -> own.way == Way.SENT && own.request == request && own.webhookHasArrived && own.revivals == 0
+&& (own.status == Status.PAID || (own.status == Status.FAILED && own.refusal == null && request.sends == 1 && !request.wasUnanswered)));
+}
 
-    /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
+private void requireLookUp(Request request, Open open, Plan plan) {
+Excuse excuse = knowledge.excuse(request.payment(), plan);
+// The unchecked report is this webhook, so it excuses nothing.
+if (plan.lookUps().stream().noneMatch(lookUp -> isDueWithin(lookUp.dueAt(), AT_ONCE))
+&& !violations.excuseIf(truth.wasSilent, Excuse.SILENT_PROVIDER)
+&& !violations.excuseIf(excuse != Excuse.REPORT_UNCHECKED, excuse)) {
+violations.add("P4 a refund sleeps after the webhook of its end", request.key + " until " + open.dueAt());
+}
+}
+
+private boolean sleepsWithoutCause(Request request, Open open, Plan plan) {
+List<Request> others = truth.requests(other -> other != request && other.payment() == request.payment());
+return switch (open.waitsFor()) {
+case "held_approval" -> !request.awaitsApproval();
+case "held_disputed", "disputed" -> request.sends == 0 && !truth.mayLookDisputed(request.payment());
+case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
+case "other_money_unconfirmed" -> request.sends == 0 && !hasCauseToWait(request) && others.stream().noneMatch(other -> other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
+default -> !isDueWithin(open.dueAt(), longestWait()) && !hasCauseToWait(request);
+};
+}
+
+/** Judges a cancel that was not carried out, and returns whether it should have been. */
+boolean isWronglyRefusedCancel(Request request, Plan plan) {
+if (request.sends == 0 && plan.isOpen(request) && !truth.hasPayout(request.payment(), payout -> payout.request == request)
+&& !violations.excuse(knowledge.excuse(request.payment(), plan))
+&& !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+violations.add("P6 a refund that was never sent cannot be cancelled", request.key); return true; } return false;
+}
+
+/** When all work has ended, before the last file. A webhook that only names our refund must have led to its look-up. */
+void beforeFile(Plan plan) {
+for (Payout own : truth.payouts(payout -> payout.way == Way.SENT && payout.webhookHasArrived && !payout.statusIsTold)) {
+if (!violations.excuse(knowledge.excuse(own.payment(), plan))) {
+violations.add("P4 a webhook is never followed up", own.id);
+}
+}
+}
+
+/** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
     boolean isUpToDate(int payment, Plan plan) {
         return !story.isArchetype()
                 && !contract.looksUpByDifference()
                 && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
                 && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
-                && truth.requestsOf(payment).stream().noneMatch(this::hasAmbiguousReturn)
+                
                 && plan.cases().stream().noneMatch(open -> open.payment() == payment);
     }
 
-    /** Adyen's report need not say which of a key's two payouts has come back (docs/explanation/limits.md). */
-    private boolean hasAmbiguousReturn(Request request) {
-        return story.isAt(Brand.ADYEN)
-                && truth.gone(payout -> request.key.equals(payout.oldKey)) > 0
-                && truth.payouts.stream().anyMatch(payout -> payout.request == request && payout.cameBack);
-    }
+    
 
     void afterFileWithoutNews(List<Integer> upToDate, List<Case> cases) {
         cases.stream()
@@ -267,20 +289,12 @@ final class ProgressJudge {
                 .forEach(open -> violations.add(
                         "P1 a file that tells nothing new opens a case: " + open.reason(),
                         "payment " + open.payment()));
-        cases.stream().filter(this::isReopenedDoublePayment).forEach(open -> reopenedByFile.add(open.payment()));
-    }
-
-    /** A known limit (docs/explanation/limits.md): without keys, a file reopens the accepted case of a key that both systems paid. */
-    private boolean isReopenedDoublePayment(Case open) {
-        return contract.looksUpByDifference()
-                && open.reason().equals("paid_twice")
-                && truth.decisions.contains(new Decision(open.payment(), Desk.Verb.ACCEPT, open.reason()))
-                && truth.gone(open.payment(), payout -> payout.keyedAt > 0) > 0;
+        
     }
 
     /** The product has refused a decision until somebody asks for a look-up. */
     void lookUpIsDemanded(Request request) {
-        if (!request.metSilence && truth.failedOverAt == null) {
+        if (!violations.excuseIf(request.metSilence, Excuse.SILENT_PROVIDER) && !violations.excuseIf(truth.failedOverAt != null, Excuse.LOST_COMMITS)) {
             violations.add("P2 people must ask for a look-up that the product could make", request.key);
         }
     }
@@ -303,8 +317,7 @@ final class ProgressJudge {
             long refunds = truth.requestsOf(payment).stream()
                     .filter(request -> request.acceptedAt > 0)
                     .count();
-            long allowed = Math.max(1, refunds) + (reopenedByFile.contains(payment) ? 1 : 0);
-            if (made.size() > allowed && !story.isArchetype() && hasOneSimpleDoubt(payment)) {
+            if (made.size() > Math.max(1, refunds) && !violations.excuseIf(story.isArchetype(), Excuse.BARE_CONTRACT) && !violations.excuseIf(!hasOneSimpleDoubt(payment), Excuse.SEVERAL_DOUBTS)) {
                 violations.add(
                         "P2 one doubt costs several decisions: "
                                 + doubts(payment).iterator().next().word(),

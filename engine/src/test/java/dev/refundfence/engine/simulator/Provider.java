@@ -48,8 +48,12 @@ final class Provider {
     /** A payout as it was at some moment. {@code refundedSoFar}: the payment's total without later refunds, as PayPal shows it. */
     record Shown(Payout payout, Status status, int revivals, long refundedSoFar) {}
 
-    /** What the replies to one call of the adapter have shown. They reach the product unless {@code isLost}. */
-    record Call(List<Shown> shown, boolean isLost) {}
+    /**
+     * What the replies to one call of the adapter have shown. They reach the product unless {@code isLost}.
+     *
+     * @param isOvertaken whether the call's webhooks arrive before its reply
+     */
+record Call(List<Shown> shown, boolean isLost, boolean isOvertaken) {}
 
     enum Form {
         WHOLE,
@@ -88,6 +92,7 @@ final class Provider {
     private final Set<String> nextSend = new HashSet<>();
     private final List<Shown> shownInCall = new ArrayList<>();
     private boolean callIsLost;
+private boolean isOvertaken;
     private String webhookMode = "prompt";
     private int webhooks;
 
@@ -132,7 +137,11 @@ final class Provider {
             return noReply(request, "  " + request.key + " is sent, and the request hangs in the network.");
         }
         Reply reply = execute(request, reference, cents, faults);
-        if (faults.contains("reply_lost")) {
+        if (faults.contains("overtaken")) {
+isOvertaken = true;
+truth.sentFor(request).stream().filter(own -> own.status == Status.PENDING).forEach(this::complete);
+}
+if (faults.contains("reply_lost")) {
             return noReply(request, "  The reply is lost.");
         }
         shownInCall.addAll(impliedBy(reply, request.payment()));
@@ -173,7 +182,8 @@ final class Provider {
             return kept.reply();
         }
         Refusal refusal = refusal(request.payment(), cents, faults);
-        boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DECLINED && !story.isAt(MOLLIE));
+        request.refusal = refusal == null ? request.refusal : refusal;
+boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DECLINED && !story.isAt(MOLLIE));
         if (refusal != null && !isPlainRefusal) {
             truth.doubt(request.payment(), Doubt.ODD_ANSWER);
         }
@@ -222,7 +232,7 @@ final class Provider {
         long cents = requested + (faults.contains("pays_more") ? 2_500 : faults.contains("pays_less") ? -500 : 0);
         Status status = refusal != null || faults.contains("fails")
                 ? Status.FAILED
-                : faults.contains("pending") ? Status.PENDING : Status.PAID;
+                : faults.contains("pending") || faults.contains("overtaken") ? Status.PENDING : Status.PAID;
         Payout payout = pay(Way.SENT, request.debt, cents, status);
         payout.request = request;
         payout.reference = reference;
@@ -304,8 +314,9 @@ final class Provider {
     // What the network calls
 
     Call endCall() {
-        Call call = new Call(List.copyOf(shownInCall), callIsLost);
-        shownInCall.clear();
+        Call call = new Call(List.copyOf(shownInCall), callIsLost, isOvertaken || webhookMode.equals("early"));
+isOvertaken = false;
+shownInCall.clear();
         callIsLost = false;
         return call;
     }
@@ -342,7 +353,7 @@ final class Provider {
         boolean possible = switch (move.how()) {
             // Adyen's and TapPay's adapters take it for a lost reply.
             case "rate_limited" -> !story.isAt(ADYEN, TAPPAY);
-            case "pending", "fails", "no_funds", "pays_more" -> !story.isAt(TAPPAY);
+            case "pending", "overtaken", "fails", "no_funds", "pays_more" -> !story.isAt(TAPPAY);
             default -> true;
         };
         return possible && nextSend.add(move.how()) && truth.fault("The next send will go wrong: " + move.how() + ".");
@@ -351,7 +362,8 @@ final class Provider {
     boolean switchLookUps(Move move) {
         boolean before = truth.silent;
         truth.silent = move.how().equals("silent") && !story.isAt(ADYEN);
-        return truth.silent != before && truth.fault("From now on look-ups are " + move.how() + ".");
+        truth.wasSilent |= truth.silent;
+return truth.silent != before && truth.fault("From now on look-ups are " + move.how() + ".");
     }
 
     boolean switchWebhooks(Move move) {
@@ -387,11 +399,7 @@ final class Provider {
         if (payout == null || story.isAt(TAPPAY)) {
             return false;
         }
-        if (payout.isHistory && !truth.requestsFitBesideOutsideMoney(payout.payment())) {
-            truth.requestsOf(payout.payment()).stream()
-                    .filter(request -> request.acceptedAt > 0)
-                    .forEach(request -> request.lackedRoomUntilReturn = true);
-        }
+        
         truth.hasReturn = true;
         payout.cameBack = payout.status == Status.PAID;
         payout.reversed = payout.cameBack && move.how().equals("reversed");
@@ -539,6 +547,9 @@ final class Provider {
         }
         payout.status = status;
         payout.statusIsTold = false;
+payout.webhookHasArrived = false;
+payout.wasEverPaid |= status == Status.PAID;
+payout.changedAt = truth.lines.size();
         truth.say(line);
         if (payout.way == Way.SENT) {
             judge.paid(payout.request);

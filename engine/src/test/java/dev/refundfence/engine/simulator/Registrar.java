@@ -218,7 +218,7 @@ final class Registrar {
         String refusal = product.correct(new Registration(0, providersId(0), Truth.CAPTURED, List.of()));
         truth.say("The shop corrects the payment" + (refusal == null ? "." : ", and is refused: " + refusal));
         if (refusal != null) {
-            if (!mayBeRefused) {
+            if (!violations.excuseIf(mayBeRefused, Excuse.CORRECTION_TOO_LATE)) {
                 violations.addLast("P6 a harmless correction is refused", refusal);
             }
             return false;
@@ -250,7 +250,7 @@ final class Registrar {
             if (correct()) {
                 violations.addLast("M9 a payment is corrected while its refund is being sent", request.key);
             }
-            violations.endWithoutVerdict();
+            violations.endWithoutVerdict(Excuse.WRONG_REGISTRATION_SENT);
         } else if (isWrongPayment) {
             violations.addLast("M9 a send leaves for the wrong payment after its correction", request.key);
         }
@@ -261,6 +261,7 @@ final class Registrar {
     void catchUp() {
         if (truth.mistake != null && !correct()) {
             truth.booksAreMisled = true;
+violations.excuse(Excuse.WRONG_REGISTRATION_STAYS);
             return;
         }
         for (int payment : truth.paymentsInUse()) {

@@ -1,5 +1,8 @@
 package dev.refundfence.engine.simulator;
 
+import java.util.function.Predicate;
+import java.util.Locale;
+import dev.refundfence.engine.simulator.Truth.Doubt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +22,7 @@ final class Search {
     private Search() {}
 
     /**
-     * Prints how often each symptom occurred, and returns a shortest story of each. With the property {@code simulator.log}, writes one
+     * Prints how often each excuse and symptom occurred, and returns a shortest story of each. With the property {@code simulator.log}, writes one
      * line for each seed to that file.
      */
     static List<String> run(long from, int count) throws IOException {
@@ -34,6 +37,7 @@ final class Search {
                 });
         printSpeed(count, started);
         printCounts(played);
+printExcuses(played.stream().map(Played::result).toList());
         String log = System.getProperty("simulator.log");
         if (log != null) {
             Files.write(
@@ -78,7 +82,24 @@ final class Search {
                                 .count()));
     }
 
-    private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
+    private static void printExcuses(List<Result> results) {
+String row = "%-24s %7s  %s%n";
+System.out.printf(row, "excuse", "stories", "why");
+for (Excuse excuse : Excuse.values()) {
+System.out.printf(row, excuse.name().toLowerCase(Locale.ROOT), count(results, result -> result.excuses().contains(excuse)), (excuse.leavesNoVerdict() ? "NO VERDICT: " : "") + excuse.why);
+}
+System.out.printf(row, "doubt", "stories", "why a person was asked");
+for (Doubt doubt : Doubt.values()) {
+System.out.printf(row, doubt.word(), count(results, result -> result.doubts().contains(doubt)), doubt.why);
+}
+System.out.printf("%d of %d stories have no verdict%n", count(results, result -> !result.hasVerdict()), results.size());
+}
+
+private static long count(List<Result> results, Predicate<Result> which) {
+return results.stream().filter(which).count();
+}
+
+private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
         Played first = stories.stream()
                 .min(Comparator.comparing(each -> each.result().story().moves().size()))
                 .orElseThrow();

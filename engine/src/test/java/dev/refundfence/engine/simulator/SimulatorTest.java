@@ -37,7 +37,7 @@ class SimulatorTest {
         }
     }
 
-    /** The judges allow a person on any disputed payment, so they would not notice. */
+    /** The judges allow a person while a report cannot be checked, so they would not notice. */
     @Test
     void a_dispute_that_was_won_before_the_registration_needs_nobody() {
         try (Simulator simulator = new Simulator(Product::new)) {

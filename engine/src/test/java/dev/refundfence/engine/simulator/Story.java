@@ -48,7 +48,10 @@ record Story(String provider, List<Move> moves) {
         return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
     }
 
-    /** Every provider here takes partial refunds. */
+    /** Whether a look-up confirms or refutes any report of a refund. */
+boolean looksUpAnyRefund() { return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE); }
+
+/** Every provider here takes partial refunds. */
     ProviderContract contract() {
         if (!isArchetype()) {
             ProviderContract shipped = ContractsPage.SHIPPED.get(brand().word());

@@ -32,7 +32,12 @@ enum Theme {
     REGISTRATION(1, "partial_capture? misstate_currency? ask", "stranger_asks"),
     LOST_COMMITS(2, "ask? replica_stops", "dashboard dispute return cancel ask failover"),
     OPEN_IN_FAILOVER(1, "pause ask replica_stops cancel? failover cancel? resume wait", "decide"),
-    TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
+    OVERTAKEN(1, "webhooks:early? next_send:overtaken? next_send? ask", "ask return"),
+CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel"),
+FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
+OPERATORS_REFUND(1, "next_send:declined? next_send? operator_asks approve_request", "return ask"),
+PAID_TWICE(2, "next_send? ask return? dashboard dashboard?", "dashboard take_back dispute end_dispute transfer_anyway"),
+TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
     // A shop with a past
     MOVES_IN(4, "old_refund old_refund? webhooks? declare carry?", "ask replay declare return complete"),
     DECLARES_LATE(3, "old_refund declare? pause? ask? replay? old_refund?", "declare resume ask"),

@@ -77,6 +77,8 @@ final class Truth {
     /** Whether the provider answers no look-up. */
     boolean silent;
 
+boolean wasSilent;
+
     boolean workerIsStalled;
 
     /** When the database lost commits; null if it has not. */
@@ -91,23 +93,21 @@ final class Truth {
 
     /** What a careful engineer could not settle with all that the product can know. Only a doubt justifies asking a person. */
     enum Doubt {
-        /** A dashboard refund or a transfer may have paid the same debt. */
-        OTHER_MONEY,
-        DISPUTE,
-        /** A send got no answer, and neither a look-up nor a resend can tell what became of it. */
-        UNANSWERED_SEND,
-        /** The provider has not reported a refund's end within its time limit. */
-        MISSING_RESULT,
-        /** The provider has paid another amount, or refused for a cause that a person must remove. */
-        ODD_ANSWER,
-        /** A failure that cannot be checked, that crossed a worker's write, or that the provider took back. */
-        UNCERTAIN_FAILURE,
-        SILENT_PROVIDER,
-        /** A caller or a file has said something untrue. */
-        FALSE_INPUT,
-        /** Operators have acted on their own, and not merely worked off the list. */
-        OPERATORS_ACT,
-        LOST_COMMITS;
+OTHER_MONEY("a dashboard refund, a transfer or an operator's refund may have paid the same debt"),
+DISPUTE("the customer's bank has taken money back, or may"),
+UNANSWERED_SEND("a send got no answer, and neither a look-up nor a resend can tell what became of it"),
+MISSING_RESULT("the provider has not reported a refund's end within its time limit"),
+ODD_ANSWER("the provider has paid another amount, or refused for a cause that a person must remove"),
+UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
+SILENT_PROVIDER("the provider has answered no look-up"),
+FALSE_INPUT("a caller or an operator has said something untrue"),
+FALSE_LINE("a settlement file has said something untrue"),
+OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
+LOST_COMMITS("a failover has lost commits");
+
+final String why;
+
+Doubt(String why) { this.why = why; }
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -183,8 +183,11 @@ final class Truth {
         /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
         boolean didNotFit;
 
-        /** For example, the shop asked for 30 of 100 and then declared old refunds of 100, one of which has since come back. */
-        boolean lackedRoomUntilReturn;
+        /** Why the provider last refused one of its sends; null if it never did. */
+Provider.Refusal refusal;
+
+/** The payouts that operators could see when they said that it is owed beside other money. */
+final Set<Payout> owedBeside = new HashSet<>();
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
@@ -226,7 +229,9 @@ final class Truth {
             return debt / DEBTS_PER_PAYMENT;
         }
 
-        boolean awaitsApproval() {
+        boolean everEndedUnpaid() { return events.stream().anyMatch(event -> event != Heard.SUCCEEDED); }
+
+boolean awaitsApproval() {
             return acceptedAt > 0 && !approved && needsApproval;
         }
     }
@@ -262,6 +267,9 @@ final class Truth {
 
         boolean reversed;
 
+/** For a dispute: whether it was ever lost. */
+boolean wasEverPaid;
+
         /** Why Adyen refused it after receiving it; else null. */
         Provider.Refusal refusal;
 
@@ -279,6 +287,15 @@ final class Truth {
 
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
+
+/** Whether a webhook, even one that only names it, has arrived since it got its present status. */
+boolean webhookHasArrived;
+
+/** The line of the story at which it got its present status. */
+int changedAt;
+
+/** Whether the product knew of it when operators accepted that its payment has paid too much. */
+boolean wasInAcceptedCase;
 
         /** The key under which the shop's old system has made it; null if that has not. */
         String oldKey;
@@ -316,7 +333,10 @@ final class Truth {
             return way == Way.DISPUTE && status == Status.PENDING;
         }
 
-        boolean failureIsTold() {
+        /** Whether the product may believe that this money has left. */
+boolean mayCount() { return way != Way.RELEASE && !failureIsTold(); }
+
+boolean failureIsTold() {
             return status == Status.FAILED && statusIsTold;
         }
     }
@@ -430,7 +450,7 @@ final class Truth {
 
     boolean requestsFitBesideOutsideMoney(int ofPayment) {
         return asked(ofPayment, request -> !request.isHistory && request.acceptedAt > 0)
-                        + gone(ofPayment, other -> other.way != Way.SENT)
+                        + payoutsOf(ofPayment, other -> other.way != Way.SENT && other.mayCount()).stream().mapToLong(other -> other.cents).sum()
                 <= captured[ofPayment];
     }
 
@@ -453,7 +473,16 @@ final class Truth {
         return doubts.get(ofPayment);
     }
 
-    /** Adds a line to the story. Returns true, so that a move can end with it. */
+    boolean hasDoubt(int ofPayment, Doubt... anyOf) { return Stream.of(anyOf).anyMatch(doubts(ofPayment)::contains); }
+
+boolean hasPayout(int ofPayment, Predicate<Payout> which) { return !payoutsOf(ofPayment, which).isEmpty(); }
+
+/** Whether the shop's mark is set, or the payment has a dispute whose end the product has not been shown. */
+boolean mayLookDisputed(int ofPayment) {
+return marked.contains(ofPayment) || hasPayout(ofPayment, payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold));
+}
+
+/** Adds a line to the story. Returns true, so that a move can end with it. */
     boolean say(String line) {
         return lines.add(line);
     }

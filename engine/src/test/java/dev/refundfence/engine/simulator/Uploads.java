@@ -60,7 +60,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
         if (line == null) {
             return false;
         }
-        truth.doubtAllPayments(Doubt.FALSE_INPUT);
+        truth.doubtAllPayments(Doubt.FALSE_LINE);
         desk.upload(List.of(line));
         return truth.fault("An operator uploads a misleading line: %s of %s on payment %d is %s%s."
                 .formatted(

@@ -1,5 +1,8 @@
 package dev.refundfence.engine.simulator;
 
+import java.util.EnumSet;
+import java.util.Set;
+import dev.refundfence.engine.simulator.Truth.Doubt;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +19,9 @@ final class Violations {
 
     private final Truth truth;
     private final List<Violation> found = new ArrayList<>();
-    private List<String> linesUntilEnd;
+    private final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
+private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+private List<String> linesUntilEnd;
 
     Violations(Truth truth) {
         this.truth = truth;
@@ -39,7 +44,8 @@ final class Violations {
     }
 
     /** Ends a story that the truth cannot follow any further. */
-    void endWithoutVerdict() {
+    void endWithoutVerdict(Excuse why) {
+excuse(why);
         if (!endTheStory()) {
             linesUntilEnd = List.copyOf(truth.lines);
         }
@@ -56,4 +62,19 @@ final class Violations {
     List<String> lines() {
         return endTheStory() ? linesUntilEnd : truth.lines;
     }
+
+/** Counts the excuse, and returns whether there is one. Call it only where an invariant would otherwise be broken. */
+boolean excuse(Excuse excuse) {
+if (excuse != null && !endTheStory()) { excuses.add(excuse); }
+return excuse != null;
+}
+
+boolean excuseIf(boolean applies, Excuse excuse) { return applies && excuse(excuse); }
+
+/** Counts a doubt that has justified a review or a case. */
+void explainBy(Doubt doubt) { doubts.add(doubt); }
+
+Set<Excuse> excuses() { return Set.copyOf(excuses); }
+
+Set<Doubt> doubts() { return Set.copyOf(doubts); }
 }

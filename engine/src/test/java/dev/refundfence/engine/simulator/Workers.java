@@ -1,5 +1,6 @@
 package dev.refundfence.engine.simulator;
 
+import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Product.LookUp;
 import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Product.Plan;
@@ -28,6 +29,9 @@ final class Workers implements Product.Wire {
     interface Surroundings {
         /** Plays moves until the stalled worker is woken, or the story ends. */
         void playWhileStalled();
+
+/** All that is due is done. */
+void workersAreIdle(Plan plan);
 
         /** The shop passes on a dispute that the provider does not report. */
         void shopReports(Provider.Shown dispute);
@@ -108,12 +112,10 @@ final class Workers implements Product.Wire {
     /** Delivers the prompt webhooks and does all that is due, until nothing is. */
     void work() {
         for (int steps = 0; !violations.endTheStory(); steps++) {
-            while (!provider.prompt.isEmpty()) {
-                deliver(provider.prompt.removeFirst());
-            }
+            deliverPrompt();
             if (!step()) {
                 noteApprovals();
-                progress.listed(plan().cases());
+                surroundings.workersAreIdle(plan());
                 return;
             }
             if (steps == MOST_STEPS_AT_ONCE) {
@@ -122,7 +124,9 @@ final class Workers implements Product.Wire {
         }
     }
 
-    /** Returns false if nothing is due. */
+    private void deliverPrompt() { while (!provider.prompt.isEmpty()) { deliver(provider.prompt.removeFirst()); } }
+
+/** Returns false if nothing is due. */
     private boolean step() {
         try {
             return stepUnlessKilled();
@@ -241,6 +245,8 @@ final class Workers implements Product.Wire {
         }
         network.requireWorking();
         delivered.add(webhook);
+Payout payout = webhook.about().payout();
+payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL && webhook.about().status() == payout.status && webhook.about().revivals() == payout.revivals;
         if (webhook.form() == Provider.Form.WHOLE) {
             provider.received(webhook.about());
         }
@@ -318,7 +324,8 @@ final class Workers implements Product.Wire {
             sent.wasUnanswered = true;
             sent.sendFaults++;
         }
-        reached("in_call");
+        if (call.isOvertaken() && !provider.prompt.isEmpty()) { truth.say("  The webhooks overtake the reply."); deliverPrompt(); }
+reached("in_call");
         if (!call.isLost()) {
             call.shown().forEach(provider::received);
         }
