@@ -36,12 +36,16 @@ violations.add("P1 a person is asked without a doubt that explains it: " + open.
 }
 } else if (hasCause(open, request, plan)) {
 violations.explainBy(doubt.get());
-} else if (!violations.excuse(knowledge.excuse(open.payment(), plan))) {
+} else if (!violations.excuse(knowledge.excuse(open.payment(), plan)) && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
 }
 if (request != null) { requireTrueReason(request, open); }
 }
 truth.paymentsInUse().forEach(payment -> requireOneCaseForOneDoubt(payment, plan));
+}
+
+private boolean isWithOperators(Request request, Plan plan) {
+return request != null && plan.isOpen(request) && (request.hasProposal || mayHaveReplacement(request, plan));
 }
 
 /** For example, 30 did not fit beside old refunds of 100, and the webhook that 70 of them came back is not looked up yet. */
@@ -50,7 +54,7 @@ return open.reason().equals("exceeds_refundable") && truth.hasReturn && (plan.un
 }
 
 /** For example, a dispute can explain {@code paid_twice}, but not {@code pending_too_long}. */
-private static boolean canExplain(Doubt doubt, Case open) {
+private boolean canExplain(Doubt doubt, Case open) {
 boolean misleads = doubt == Doubt.FALSE_INPUT || doubt == Doubt.FALSE_LINE || doubt == Doubt.LOST_COMMITS;
 return switch (open.reason()) {
 case "lost_commits" -> doubt == Doubt.LOST_COMMITS;
@@ -61,6 +65,7 @@ case "captured_less", "captured_more" -> doubt == Doubt.FALSE_INPUT || doubt == 
 case "amount_mismatch", "refused_for_now", "refusal_unclear" -> doubt == Doubt.ODD_ANSWER || misleads;
 case "payment_disputed" -> doubt == Doubt.DISPUTE || doubt == Doubt.ODD_ANSWER || misleads;
 case "pending_too_long" -> doubt == Doubt.MISSING_RESULT || doubt == Doubt.SILENT_PROVIDER || doubt == Doubt.UNCERTAIN_FAILURE || misleads;
+case "hint_unproven", "payment_unread" -> !story.looksUpAnyRefund() || (doubt != Doubt.OTHER_MONEY && doubt != Doubt.UNANSWERED_SEND);
 case "request_altered", "payment_unsupported", "not_captured", "internal_error" -> false;
 // Any doubt can hold up a resend or leave money unexplained, so these depend on their cause alone.
 default -> true;
@@ -76,7 +81,7 @@ case "outcome_unknown", "no_resend_guarantee", "declined_after_unknown", "ambigu
 case "pending_too_long" -> request.sends > 0 && !isShownAsPaid(request);
 case "amount_mismatch" -> truth.hasPayout(payment, own -> own.request == request && own.cents != request.cents);
 case "insufficient_balance", "refused_for_now", "refusal_unclear" -> request.refusal != null;
-case "payment_disputed" -> truth.mayLookDisputed(payment) || request.refusal != null || truth.hasPayout(payment, payout -> payout.way == Way.DISPUTE && payout.mayCount());
+case "payment_disputed" -> truth.mayLookDisputed(payment) || truth.hasPayout(payment, payout -> payout.way == Way.DISPUTE && payout.mayCount());
 case "exceeds_refundable" -> request.refusal != null || knowledge.mostTaken(payment, plan) > truth.stated[payment];
 case "refunded_outside", "total_differs" -> request.refusal != null || hasOtherMoney(request, plan);
 case "transfer_unapproved" -> truth.hasPayout(payment, payout -> payout.way == Way.TRANSFER);
@@ -96,8 +101,11 @@ return !story.contract().looksUpByDifference() && truth.sentFor(request).stream(
 
 private boolean hasOtherMoney(Request request, Plan plan) {
 int payment = request.payment();
-return truth.hasPayout(payment, payout -> payout.mayCount() && (isUnexpected(payout) || !payout.statusIsTold))
-|| truth.requestsOf(payment).stream().anyMatch(other -> other != request && (other.asker == Asker.OPERATOR || request.asker == Asker.OPERATOR) && (plan.isOpen(other) || !other.heard.isUnpaid()));
+return truth.hasPayout(payment, payout -> payout.mayCount() && (isUnexpected(payout) || !payout.statusIsTold)) || mayHaveReplacement(request, plan);
+}
+
+private boolean mayHaveReplacement(Request request, Plan plan) {
+return truth.requestsOf(request.payment()).stream().anyMatch(other -> other != request && (other.asker == Asker.OPERATOR || request.asker == Asker.OPERATOR) && (plan.isOpen(other) || !other.heard.isUnpaid()));
 }
 
 /** Whether it is anything but a refund that the product sent, and that was paid as asked. */

@@ -365,6 +365,7 @@ final class Operators {
 
     private void record(Page page, Command command, String reason, String line) {
         truth.fault(line);
+if (page.request() != null) { page.request().hasProposal = true; }
         truth.decisions.add(new Decision(page.payment(), command.verb(), reason));
         if (command.verb() == Verb.BOOK && command.id().endsWith("x")) { truth.doubt(page.payment(), Doubt.FALSE_INPUT); }
 if (reason == null) {
@@ -394,7 +395,8 @@ truth.payoutsOf(page.payment(), payout -> payout.toldAt > 0 || page.outflows().s
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
             return;
         }
-        request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
+        request.hasProposal = false;
+request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
         if (command.verb() == Verb.BOTH_OWED) { request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0)); }
 if (command.verb() == Verb.SEND_AGAIN) {

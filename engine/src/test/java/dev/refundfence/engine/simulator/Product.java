@@ -110,7 +110,8 @@ class Product {
             UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
               FROM outflows WHERE next_look_up_at IS NOT NULL
             UNION ALL SELECT 'unchecked', 0, payment_id, NULL, NULL, NULL, NULL, FALSE, NULL
-              FROM outflows WHERE state = 'reported' OR (hint IS NOT NULL AND NOT (state = 'reversed' AND hint = 'failed'))
+              FROM outflows WHERE (state = 'reported' OR (hint IS NOT NULL AND NOT (state = 'reversed' AND hint = 'failed')))
+               AND (payment_id IS NOT NULL OR next_look_up_at IS NOT NULL)
             UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
               FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
             UNION ALL SELECT 'payment', reserved_minor + refunded_minor + outside_minor, payment_id, NULL, read_due_at,

@@ -214,6 +214,9 @@ private boolean isPlain(Request request) {
 
     /** Whenever the workers have done all that is due. */
     void idle(Plan plan) {
+if (!plan.unchecked().isEmpty() && plan.lookUps().isEmpty() && plan.cases().isEmpty()) {
+violations.add("P3 a report is unchecked, and has neither a look-up nor a case", "payments " + plan.unchecked());
+}
 for (Open open : plan.refunds()) {
 Request request = truth.request(open.key());
 if (isDueWithin(open.dueAt(), AT_ONCE) || !plan.isIn(request, RefundState.READY)) { continue; }
@@ -247,7 +250,7 @@ private boolean sleepsWithoutCause(Request request, Open open, Plan plan) {
 List<Request> others = truth.requests(other -> other != request && other.payment() == request.payment());
 return switch (open.waitsFor()) {
 case "held_approval" -> !request.awaitsApproval();
-case "held_disputed", "disputed" -> request.sends == 0 && !truth.mayLookDisputed(request.payment());
+case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
 case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
 case "other_money_unconfirmed" -> request.sends == 0 && !hasCauseToWait(request) && others.stream().noneMatch(other -> other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
 default -> !isDueWithin(open.dueAt(), longestWait()) && !hasCauseToWait(request);

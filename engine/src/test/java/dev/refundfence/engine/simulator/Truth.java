@@ -198,6 +198,9 @@ final Set<Payout> owedBeside = new HashSet<>();
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
 
+/** Whether a decision about it waits for its second operator, or did until that was rejected. */
+boolean hasProposal;
+
         /** Whether the caller cancelled it after a failover, when the product could only remember that. */
         boolean cancelIsRemembered;
 
