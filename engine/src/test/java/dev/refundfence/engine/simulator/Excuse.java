@@ -34,6 +34,7 @@ enum Excuse {
     CASE_IS_OPEN("the difference is in the inbox, and is judged again when operators have closed it"),
     ENDED_BY_OPERATORS("operators themselves have ended their own refund as unpaid"),
     OPERATORS_AT_WORK("operators have proposed a decision on the refund in review, or asked for one that may replace it"),
+JUST_LOOKED_UP("webhooks cause at most one look-up of a refund in the provider's shortest polling interval"),
 SLOW_ROUNDS("the payment had a doubt, during which the simulator's workers run only every few days"),
     SEVERAL_DOUBTS("decisions are not counted where doubts multiply"),
     STORED_REFUSAL("the request did not fit when it was first refused, and a key keeps its answer"),

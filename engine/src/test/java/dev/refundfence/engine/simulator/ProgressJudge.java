@@ -238,8 +238,10 @@ return truth.hasPayout(request.payment(), own -> own.way == Way.SENT && own.requ
 
 private void requireLookUp(Request request, Open open, Plan plan) {
 Excuse excuse = knowledge.excuse(request.payment(), plan);
+Instant allowedAt = request.lookedUpAt.plus(contract.timeLimits().polling().getFirst());
 // The unchecked report is this webhook, so it excuses nothing.
 if (plan.lookUps().stream().noneMatch(lookUp -> isDueWithin(lookUp.dueAt(), AT_ONCE))
+&& !violations.excuseIf(open.dueAt() != null && !open.dueAt().isAfter(allowedAt), Excuse.JUST_LOOKED_UP)
 && !violations.excuseIf(truth.wasSilent, Excuse.SILENT_PROVIDER)
 && !violations.excuseIf(excuse != Excuse.REPORT_UNCHECKED, excuse)) {
 violations.add("P4 a refund sleeps after the webhook of its end", request.key + " until " + open.dueAt());

@@ -209,6 +209,9 @@ boolean hasProposal;
 
         int sendFaults;
 
+/** When a worker last finished a step for it that sent nothing. */
+Instant lookedUpAt = Instant.EPOCH;
+
         /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
         boolean wasUnanswered;
 

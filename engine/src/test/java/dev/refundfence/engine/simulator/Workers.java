@@ -149,9 +149,9 @@ void workersAreIdle(Plan plan);
         if (refund.isEmpty()) {
             return false;
         }
-        if (!product.work(truth.request(refund.get().key()), this::reached)) {
-            turnedAway.add(refund.get());
-        }
+        Request request = truth.request(refund.get().key());
+int sends = request.sends;
+if (!product.work(request, this::reached)) { turnedAway.add(refund.get()); } else if (sends > 0 && request.sends == sends) { request.lookedUpAt = truth.now; }
         return true;
     }
 
