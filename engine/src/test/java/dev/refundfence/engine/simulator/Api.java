@@ -42,7 +42,10 @@ interface Api {
     /** Null if this brand sends none for that change. A {@code forged} one is signed with another secret. */
     Message webhook(Webhook webhook, boolean forged);
 
-    default String currency() {
+    /** Says that the first payment's bank debit has ended. */
+default Message debitWebhook(boolean hasArrived) { throw new UnsupportedOperationException("this brand has no bank debits here"); }
+
+default String currency() {
         return "EUR";
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.simulator;
 
+import dev.refundfence.refund.RefundState;
 import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.core.EarlierRefund;
@@ -23,7 +24,9 @@ final class ChangeOver {
     /** The debts that the old system pays by itself. */
     private static final List<Integer> DEBTS = List.of(6, 7, 3);
 
-    private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
+    private static final int TRANSFERRED_DEBT = 9;
+
+private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
     private static final List<String> LIES = List.of("invented", "wrong_amount", "other_payment");
 
     private final Truth truth;
@@ -55,8 +58,32 @@ final class ChangeOver {
     }
 
     private List<Payout> oldRefunds(int payment) {
-        return truth.payoutsOf(payment, payout -> payout.oldKey != null);
-    }
+        return truth.payoutsOf(payment, payout -> payout.oldKey != null && payout.isRefund()); }
+
+/** The shop has paid a debt by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
+boolean declareTransfer(Move move) {
+int payment = truth.payment;
+if (registrar.isRegistered(payment) || truth.hasFault() || truth.gone(payment, any -> true) + move.cents() > truth.captured[payment]) { return false; }
+Payout transfer = truth.pay("old_transfer_" + payment, Way.TRANSFER, truth.debt(TRANSFERRED_DEBT), move.cents(), Status.PAID);
+transfer.madeAt = Truth.START.minus(Duration.ofDays(100));
+transfer.oldKey = "o" + truth.payouts.size();
+return declare(payment, "whole");
+}
+
+/** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
+boolean askInOwnHistory(Move move) {
+int payment = truth.payment;
+if (registrar.isRegistered(payment) || truth.hasFault() || truth.hasPayout(payment, any -> true)) { return false; }
+Request request = truth.request(Asker.SHOP, truth.debt(0), move.cents());
+truth.say("The shop asks for " + move.how() + " as " + request.key + ", which its history lists too.");
+var ownRow = new EarlierRefund(request.cents, truth.now, null, request.key);
+product.ask(request, null, new Product.Registration(payment, product.api.paymentIds(payment).getFirst(), truth.stated[payment], List.of(ownRow)));
+provider.endCall();
+if (product.plan().isIn(request, RefundState.SUCCEEDED)) {
+violations.addLast("M11 a request in its own history succeeds, and is never sent", request.key);
+}
+return shop.submit(request);
+}
 
     /** With {@code same_key} the old system pays a request that the product has got too. */
     boolean refundByOldSystem(Move move) {
@@ -101,11 +128,9 @@ final class ChangeOver {
         boolean isLie = LIES.contains(how);
         List<EarlierRefund> history =
                 new ArrayList<>(named.stream().map(payout -> entry(payout, how)).toList());
-        if (truth.mistake != null
-                || truth.currencyMisstated
-                || (isLie ? !addLie(history, payment, how) : history.isEmpty())) {
-            return false;
-        }
+        List<Payout> transfers = truth.payoutsOf(payment, payout -> payout.oldKey != null && !payout.isRefund());
+if (truth.mistake != null || truth.currencyMisstated || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) { return false; }
+transfers.forEach(transfer -> history.add(transferEntry(transfer)));
         // A shop that declares a refund knows what it has captured.
         if (truth.stated[payment] < truth.captured[payment]) {
             registrar.catchUp();
@@ -130,14 +155,17 @@ final class ChangeOver {
         if (isLie) {
             mislead(Excuse.FALSE_DECLARATION);
         }
-        // The entry with the wrong amount names no true refund.
+        transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
+// The entry with the wrong amount names no true refund.
         for (int i = how.equals("wrong_amount") ? 1 : 0; i < named.size(); i++) {
             declared(named.get(i), history.get(i), told.contains(named.get(i)));
         }
         return true;
     }
 
-    private static EarlierRefund entry(Payout payout, String how) {
+    private static EarlierRefund transferEntry(Payout transfer) { return new EarlierRefund(transfer.cents, transfer.madeAt, null, transfer.oldKey, true); }
+
+private static EarlierRefund entry(Payout payout, String how) {
         boolean onlyAmount = how.equals("amount_only");
         return new EarlierRefund(
                 payout.cents,
@@ -196,14 +224,14 @@ final class ChangeOver {
                 || totalIsUnclear
                 || truth.hasDoubt(payment, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
                 || old.stream().anyMatch(payout -> !payout.isLive() || payout.revivals > 0)
-                || truth.gone(payment, Payout::isRefund) > truth.captured[payment]
+                || truth.gone(payment, payout -> payout.isRefund() || payout.oldKey != null) > truth.captured[payment]
                 || !truth.payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold)
                         .isEmpty()
                 || old.stream().anyMatch(payout -> payout.request != null && payout.keyedAt == 0);
     }
 
     private void declared(Payout payout, EarlierRefund entry, boolean wasReported) {
-        if (entry.providerRefundId() != null) {
+        if (entry.providerRefundId() != null || entry.wasPaidAnotherWay()) {
             payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
         } else if (!canBeMatched(payout, entry, wasReported)) {
             mislead(Excuse.AMBIGUOUS_DECLARATION);
@@ -255,7 +283,7 @@ violations.excuse(why);
 
     /** Asks under an old refund's key. With {@code anew}, asks under a new key for the debt of one that has come back. */
     boolean replay(Move move) {
-        Payout old = move.pick(oldRefunds(truth.payment));
+        Payout old = move.pick(truth.payoutsOf(truth.payment, payout -> payout.oldKey != null));
         if (old == null || truth.currencyMisstated) {
             return false;
         }

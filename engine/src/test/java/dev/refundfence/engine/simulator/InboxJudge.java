@@ -66,7 +66,8 @@ case "amount_mismatch", "refused_for_now", "refusal_unclear" -> doubt == Doubt.O
 case "payment_disputed" -> doubt == Doubt.DISPUTE || doubt == Doubt.ODD_ANSWER || misleads;
 case "pending_too_long" -> doubt == Doubt.MISSING_RESULT || doubt == Doubt.SILENT_PROVIDER || doubt == Doubt.UNCERTAIN_FAILURE || misleads;
 case "hint_unproven", "payment_unread" -> !story.looksUpAnyRefund() || (doubt != Doubt.OTHER_MONEY && doubt != Doubt.UNANSWERED_SEND);
-case "request_altered", "payment_unsupported", "not_captured", "internal_error" -> false;
+case "request_altered", "payment_unsupported", "internal_error" -> false;
+case "not_captured" -> doubt == Doubt.UNCOLLECTED;
 // Any doubt can hold up a resend or leave money unexplained, so these depend on their cause alone.
 default -> true;
 };
@@ -77,7 +78,7 @@ private boolean hasCause(Case open, Request request, Plan plan) {
 int payment = open.payment();
 return switch (open.reason()) {
 case "outcome_unknown", "no_resend_guarantee", "declined_after_unknown", "ambiguous_lookup", "difference_unclear" ->
-(request.wasUnanswered || request.metSilence) && !isShownAsPaid(request);
+(request.wasUnanswered || request.metSilence || truth.hasPayout(payment, own -> own.request == request && own.hasVanished)) && !isShownAsPaid(request);
 case "pending_too_long" -> request.sends > 0 && !isShownAsPaid(request);
 case "amount_mismatch" -> truth.hasPayout(payment, own -> own.request == request && own.cents != request.cents);
 case "insufficient_balance", "refused_for_now", "refusal_unclear" -> request.refusal != null;
@@ -86,6 +87,7 @@ case "exceeds_refundable" -> request.refusal != null || knowledge.mostTaken(paym
 case "refunded_outside", "total_differs" -> request.refusal != null || hasOtherMoney(request, plan);
 case "transfer_unapproved" -> truth.hasPayout(payment, payout -> payout.way == Way.TRANSFER);
 case "paid_twice" -> truth.payoutsOf(payment, Payout::mayCount).size() > 1 && truth.hasPayout(payment, payout -> payout.mayCount() && isUnexpected(payout));
+case "not_captured" -> truth.debit != BankDebit.State.ARRIVED || !truth.debitEndIsTold;
 case "exceeds_captured" -> knowledge.mostGone(payment) > truth.stated[payment];
 case "succeeded_after_failed" -> truth.hasPayout(payment, payout -> payout.mayCount() && (payout.request == request || (request.wasUnanswered && story.isAt(Brand.TAPPAY))));
 case "booking_differs", "not_paid_after_all" -> request.closedByHand || truth.hasPayout(payment, own -> own.request == request && isUnexpected(own));

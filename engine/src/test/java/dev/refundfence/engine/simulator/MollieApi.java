@@ -88,10 +88,11 @@ final class MollieApi implements Api {
 
     private Response payment(Provider provider, int payment) {
         return Response.ok("""
-                {"id":"%s","mode":"test","status":"paid","amount":%s,"amountRefunded":%s,"amountChargedBack":%s,"_links":{%s}}\
+                {"id":"%s","mode":"test","status":"%s","amount":%s,"amountRefunded":%s,"amountChargedBack":%s,"_links":{%s}}\
                 """.formatted(
                         paymentIds(payment).getFirst(),
-                        amount(provider.captured(payment)),
+                        switch (provider.debit(payment)) { case SETTLING -> "pending"; case ARRIVED -> "paid"; case FAILED -> "failed"; },
+amount(provider.captured(payment)),
                         amount(provider.refunded(payment)),
                         amount(provider.chargedBack(payment)),
                         provider.wasDisputed(payment) ? "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}" : ""));
@@ -114,7 +115,16 @@ final class MollieApi implements Api {
                         webhook.form() == Provider.Form.THIN
                                 ? ""
                                 : ",\"_embedded\":{\"entity\":" + json(webhook.about()) + "}");
-        return new Message(
+        return signed(body, forged);
+}
+
+@Override
+public Message debitWebhook(boolean hasArrived) {
+return signed("{\"id\":\"event_debit\",\"type\":\"payment.%s\",\"entityId\":\"tr_1\"}".formatted(hasArrived ? "paid" : "failed"), false);
+}
+
+private static Message signed(String body, boolean forged) {
+return new Message(
                 Map.of("x-mollie-signature", "sha256=" + hexHmac(forged ? "guessed" : WEBHOOK_SECRET, body)), body);
     }
 

@@ -59,7 +59,8 @@ knowledge = new Knowledge(truth, story);
         if (request.awaitsApproval()) {
             broken("M2 a send begins without its approval", send);
         }
-        // A resend of a refund that is paid moves nothing more, or breaks M1.
+        if (truth.debit(request.payment()) != BankDebit.State.ARRIVED) { broken("M2 a send begins although the payment's money has not arrived", send); }
+// A resend of a refund that is paid moves nothing more, or breaks M1.
         if (!truth.sentFor(request).isEmpty()) {
             return;
         }
@@ -273,7 +274,7 @@ return violations.excuse(knowledge.excuse(payment, plan)) || violations.excuseIf
 
 /** A caller hears that a refund has failed. */
 void reportedAsFailed(Request request) {
-boolean hasCause = request.refusal != null || request.closedByHand || request.inKronur || request.wasRefused
+boolean hasCause = request.refusal != null || request.closedByHand || request.inKronur || truth.debit(request.payment()) == BankDebit.State.FAILED
 || truth.hasPayout(request.payment(), payout -> payout.way == Way.DISPUTE ? payout.wasEverPaid : payout.request == request && (!payout.isLive() || payout.revivals > 0 || payout.keyedAt > 0));
 if (!hasCause && !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_INPUT, Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
 violations.add("M7 a refund fails that nobody has refused", request.key);
@@ -409,8 +410,7 @@ if (difference != null && !violations.excuseIf(cases.stream().anyMatch(open -> i
         // If both systems have paid its key, the caller has heard of one payout.
         boolean wasSent = !truth.sentFor(request).isEmpty();
         long refunded = truth.gone(payout -> payout.request == request
-                && payout.isRefund()
-                && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
+                && (payout.isRefund() || payout.isHistory) && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
         long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
         return switch (request.heard) {
             case ACCEPTED -> "nobody works on it";

@@ -49,6 +49,7 @@ private final Provider provider;
     private final CaseClosers closers;
     private final Uploads uploads;
     private final Pauses pauses;
+private final BankDebit debit;
     private final Failover failover;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
@@ -71,6 +72,7 @@ provider = new Provider(truth, story, money);
         product = workers.product;
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
+debit = new BankDebit(truth, story, provider, product);
         uploads = new Uploads(truth, story, desk);
         registrar = new Registrar(truth, story, provider, product, violations);
         shop = new Shop(truth, product, registrar, money, progress);
@@ -102,7 +104,7 @@ provider = new Provider(truth, story, money);
             // Added first, because the moves of a worker's stall are played inside this one.
             played.add(move);
             Instant before = truth.now;
-            if (!failover.allows(move) || !make(move)) {
+            if (!failover.allows(move) || !debit.allows(move) || !make(move)) {
                 played.removeLast();
             } else if (goOn.getAsBoolean() && (!truth.now.equals(before) || !provider.prompt.isEmpty())) {
                 workers.startAfresh();
@@ -132,7 +134,10 @@ provider = new Provider(truth, story, money);
             case END_DISPUTE -> provider.endDispute(move);
             case REOPEN -> provider.reopenDispute(move);
             case PARTIAL_CAPTURE -> provider.captureAPart();
-            case WEBHOOKS -> provider.switchWebhooks(move);
+            case VANISH -> provider.vanish(move);
+case DEBIT -> debit.begin();
+case END_DEBIT -> debit.end(move.how().equals("arrives"));
+case WEBHOOKS -> provider.switchWebhooks(move);
             case DELIVER -> workers.deliverLate(move);
             case STALL -> workers.planStall(move);
             case CRASH -> workers.planCrash(move);
@@ -158,7 +163,9 @@ provider = new Provider(truth, story, money);
             case OLD_REFUND -> changeOver.refundByOldSystem(move);
             case DECLARE -> changeOver.declare(move);
             case REPLAY -> changeOver.replay(move);
-            case CARRY -> registrar.carry(move);
+            case OLD_TRANSFER -> changeOver.declareTransfer(move);
+case ASK_IN_OWN_HISTORY -> changeOver.askInOwnHistory(move);
+case CARRY -> registrar.carry(move);
             case FIRST_PARCEL -> registrar.captureFirstParcel();
             case CAPTURE_MORE -> registrar.captureTheRest(move);
             case REPEAT_FIRST_PARCEL -> registrar.repeatFirstParcel();
@@ -213,6 +220,7 @@ debts.requireInInbox(workers.plan(), desk::inbox);
 truth.say("The faults stop.");
         registrar.catchUp();
         provider.calmDown();
+debit.end(true);
         workers.work();
         shop.clearMarks();
         pauses.resume();

@@ -35,7 +35,10 @@ final class ProgressJudge {
     /** A report that nothing confirms may stop sends for a day, and the simulator's workers then run only every few days. */
     private static final Duration LONGEST_WAIT_IN_DOUBT = Duration.ofDays(5);
 
-    /** How soon after news the product must act. No poll is this frequent. */
+    /** No bank debit takes longer. */
+private static final Duration LONGEST_DEBIT = Duration.ofDays(21);
+
+/** How soon after news the product must act. No poll is this frequent. */
 private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
 /** The product judges a payout's date with a day's margin. */
@@ -79,7 +82,7 @@ knowledge = new Knowledge(truth, story);
 
     private List<Payout> outsideMoney(int payment) {
         return truth.payoutsOf(
-                payment, payout -> (payout.way == Way.DASHBOARD && !isExplained(payout)) || payout.way == Way.TRANSFER);
+                payment, payout -> (payout.way == Way.DASHBOARD || payout.way == Way.TRANSFER) && !isExplained(payout));
     }
 
     /** Whether the shop has declared it as history, has not asked for its debt here, and all that is asked for fits beside it. */
@@ -151,7 +154,8 @@ knowledge = new Knowledge(truth, story);
             truth.doubtAllPayments(Doubt.SILENT_PROVIDER);
             truth.requests.forEach(request -> request.metSilence = true);
         }
-        Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
+        if (truth.debit == BankDebit.State.SETTLING && then.isAfter(Truth.START.plus(LONGEST_DEBIT))) { truth.doubt(0, Doubt.UNCOLLECTED); }
+Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
         truth.payouts(payout ->
                         payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
                 .forEach(payout -> truth.doubt(payout.payment(), Doubt.MISSING_RESULT));
@@ -206,7 +210,7 @@ private boolean isPlain(Request request) {
                 && truth.requestsOf(payment).stream()
                         .anyMatch(other -> other != request
                                 && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
-        return truth.paused
+        return truth.paused || (payment == 0 && !truth.debitEndIsTold)
                 || request.awaitsApproval()
                 || truth.mayLookDisputed(payment)
                 || waitsForItsTurn;
@@ -253,6 +257,7 @@ List<Request> others = truth.requests(other -> other != request && other.payment
 return switch (open.waitsFor()) {
 case "held_approval" -> !request.awaitsApproval();
 case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
+case "not_captured" -> truth.debitEndIsTold;
 case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
 case "other_money_unconfirmed" -> request.sends == 0 && !hasCauseToWait(request) && others.stream().noneMatch(other -> other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
 default -> !isDueWithin(open.dueAt(), longestWait()) && !hasCauseToWait(request);
@@ -338,7 +343,7 @@ violations.add("P4 a webhook is never followed up", own.id);
         }
         List<Payout> outside = outsideMoney(payment);
         return switch (doubts.iterator().next()) {
-            case UNANSWERED_SEND, MISSING_RESULT -> true;
+            case UNANSWERED_SEND, MISSING_RESULT, UNCOLLECTED -> true;
             // At Adyen, whether the money has left and which debt it paid can be two doubts.
             case OTHER_MONEY ->
                 outside.size() == 1

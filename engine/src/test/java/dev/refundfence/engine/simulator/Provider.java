@@ -270,7 +270,7 @@ boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DEC
     }
 
     private static boolean isListed(Payout payout) {
-        return payout.isRefund() || payout.way == Way.RELEASE;
+        return (payout.isRefund() && !payout.hasVanished) || payout.way == Way.RELEASE;
     }
 
     List<Shown> disputes(int payment) {
@@ -287,7 +287,11 @@ boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DEC
         return refunded(payment);
     }
 
-    long captured(int payment) {
+    BankDebit.State debit(int payment) { return truth.debit(payment); }
+
+boolean losesWebhooks() { return webhookMode.equals("lost"); }
+
+long captured(int payment) {
         return truth.captured[payment];
     }
 
@@ -411,13 +415,24 @@ return truth.silent != before && truth.fault("From now on look-ups are " + move.
         return change(payout, Status.FAILED, "The bank " + (payout.cameBack ? "returns " : "fails ") + payout.id + ".");
     }
 
-    /** The provider pays a refund that it has shown as failed. */
+    /** Somebody cancels our pending refund in Mollie's dashboard. No webhook says so. */
+boolean vanish(Move move) {
+Payout payout = move.pick(truth.live(own -> own.way == Way.SENT && own.status == Status.PENDING));
+if (payout == null || !story.isAt(MOLLIE)) { return false; }
+payout.hasVanished = true;
+payout.status = Status.FAILED;
+payout.statusIsTold = false;
+payout.webhookHasArrived = false;
+truth.doubt(payout.payment(), Doubt.MISSING_RESULT);
+return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets it.");
+}
+
+/** The provider pays a refund that it has shown as failed. */
     boolean takeFailureBack(Move move) {
         Payout failed = move.pick(truth.payouts(payout -> payout.isRefund()
                 && payout.status == Status.FAILED
                 && payout.refusal == null
-                && !payout.reversed
-                && payout.revivals == 0
+                && !payout.reversed && !payout.hasVanished && payout.revivals == 0
                 && refunded(payout.payment()) + payout.cents <= captured(payout.payment())
                 && (payout.request == null || truth.sentFor(payout.request).isEmpty())));
         if (failed == null || story.isArchetype() || isPaidAgain(failed)) {

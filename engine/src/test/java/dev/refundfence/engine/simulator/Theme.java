@@ -37,6 +37,8 @@ CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel
 FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
 OPERATORS_REFUND(1, "next_send:declined? next_send? operator_asks approve_request", "return ask"),
 PAID_TWICE(2, "next_send? ask return? dashboard dashboard?", "dashboard take_back dispute end_dispute transfer_anyway"),
+SETTLING(2, "debit stall? ask wait?", "end_debit"),
+PENDING(1, "next_send:pending ask wait?", "vanish complete return"),
 TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
     // A shop with a past
     MOVES_IN(4, "old_refund old_refund? webhooks? declare carry?", "ask replay declare return complete"),
@@ -44,7 +46,8 @@ TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboa
     ADDS_THE_KEY(1, "old_refund declare:no_key pause? stall? replay:key declare:whole", "resume wake"),
     BOTH_SYSTEMS(2, "pause? stall? next_send? ask old_refund:same_key_unreported? old_refund:same_key?", "declare"),
     TWO_PASTS(1, "old_refund declare? other_payment old_refund? declare:other_payment", "declare ask other_payment"),
-    PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
+    ODD_HISTORY(2, "ask_in_own_history? old_refund? old_transfer", "replay ask declare"),
+PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
     MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
     LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover");
 

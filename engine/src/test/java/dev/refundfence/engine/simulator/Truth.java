@@ -69,7 +69,12 @@ final class Truth {
     /** Whether the shop has registered the payments in krónur. */
     boolean currencyMisstated;
 
-    boolean paused;
+    /** Where the first payment's own money is, and whether a webhook has said that it is no longer on its way. */
+BankDebit.State debit = BankDebit.State.ARRIVED;
+
+boolean debitEndIsTold = true;
+
+boolean paused;
 
     /** Whether a pause or the shop's mark has ever stopped sends. */
     boolean wasHeldUp;
@@ -99,6 +104,7 @@ UNANSWERED_SEND("a send got no answer, and neither a look-up nor a resend can te
 MISSING_RESULT("the provider has not reported a refund's end within its time limit"),
 ODD_ANSWER("the provider has paid another amount, or refused for a cause that a person must remove"),
 UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
+UNCOLLECTED("the payment's own money has failed, or has not arrived for weeks"),
 SILENT_PROVIDER("the provider has answered no look-up"),
 FALSE_INPUT("a caller or an operator has said something untrue"),
 FALSE_LINE("a settlement file has said something untrue"),
@@ -273,6 +279,9 @@ boolean awaitsApproval() {
 
         boolean reversed;
 
+/** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
+boolean hasVanished;
+
 /** For a dispute: whether it was ever lost. */
 boolean wasEverPaid;
 
@@ -347,7 +356,9 @@ boolean failureIsTold() {
         }
     }
 
-    boolean hasFault() {
+    BankDebit.State debit(int ofPayment) { return ofPayment == 0 ? debit : BankDebit.State.ARRIVED; }
+
+boolean hasFault() {
         return hasTrouble || hasReturn;
     }
 
