@@ -56,7 +56,9 @@ knowledge = new Knowledge(truth, story);
         if (request.inKronur) {
             broken("M2 a send begins in another currency than was requested", send + " euros, requested in krónur");
         }
-        if (request.awaitsApproval()) {
+        if (cents != request.cents) { broken("M2 a send begins with another amount than was requested", send); }
+if (truth.paused) { broken("M2 a send begins during a pause", send); }
+if (request.awaitsApproval()) {
             broken("M2 a send begins without its approval", send);
         }
         if (truth.debit(request.payment()) != BankDebit.State.ARRIVED) { broken("M2 a send begins although the payment's money has not arrived", send); }
@@ -206,7 +208,17 @@ violations.excuse(Excuse.ONLY_A_TOTAL);
         }
     }
 
-    void decidedAlone(Request request, Command command) {
+    /** A decision has taken effect without a second operator. {@code request} is null if it is about a payment. */
+void appliedWithoutApproval(Request request, Verb verb) {
+boolean isAllowed = switch (verb) {
+case LOOK_AGAIN, BOOK -> true;
+case NOTHING_MOVED -> request.cents <= Truth.THRESHOLD || request.inKronur;
+default -> false;
+};
+if (!isAllowed) { violations.add("M6 one operator makes a decision that needs two", verb.name()); }
+}
+
+void decidedAlone(Request request, Command command) {
         if (command.verb() == Verb.BOOK && !isReal(request, command)) {
             broken(
                     "M6 one operator books money that was never paid"

@@ -201,7 +201,8 @@ final class Operators {
         }
         if (answer instanceof Answer.Applied) {
             applied(page, command);
-            money.decidedAlone(request, command);
+            money.appliedWithoutApproval(request, command.verb());
+money.decidedAlone(request, command);
         }
         return answer;
     }
@@ -359,6 +360,7 @@ final class Operators {
             }
         } else {
             applied(page, command);
+money.appliedWithoutApproval(request, command.verb());
         }
         return answer;
     }

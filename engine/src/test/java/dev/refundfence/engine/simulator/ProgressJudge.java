@@ -38,6 +38,9 @@ final class ProgressJudge {
     /** No bank debit takes longer. */
 private static final Duration LONGEST_DEBIT = Duration.ofDays(21);
 
+/** Whatever a refund waits for, it asks again within this time unless it is held. */
+private static final Duration LONGEST_POLL = Duration.ofDays(2);
+
 /** How soon after news the product must act. No poll is this frequent. */
 private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
@@ -234,9 +237,9 @@ violations.add("P4 a refund sleeps although its cause is gone: " + open.waitsFor
 
 private boolean isDueWithin(Instant dueAt, Duration time) { return dueAt != null && !dueAt.isAfter(truth.now.plus(time)); }
 
-/** A failure ends a refund only if no other send of it can have paid. */
+/** A failure ends a refund only if no other send of it can have paid, and another amount ends none. */
 private boolean hasEndedByWebhook(Request request) {
-return truth.hasPayout(request.payment(), own -> own.way == Way.SENT && own.request == request && own.webhookHasArrived && own.revivals == 0
+return truth.hasPayout(request.payment(), own -> own.way == Way.SENT && own.request == request && own.webhookHasArrived && own.revivals == 0 && own.cents == request.cents
 && (own.status == Status.PAID || (own.status == Status.FAILED && own.refusal == null && request.sends == 1 && !request.wasUnanswered)));
 }
 
@@ -257,10 +260,11 @@ List<Request> others = truth.requests(other -> other != request && other.payment
 return switch (open.waitsFor()) {
 case "held_approval" -> !request.awaitsApproval();
 case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
-case "not_captured" -> truth.debitEndIsTold;
+case "not_captured" -> truth.debitEndIsTold && request.sends == 0 && !truth.wasSilent;
 case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
 case "other_money_unconfirmed" -> request.sends == 0 && !hasCauseToWait(request) && others.stream().noneMatch(other -> other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
-default -> !isDueWithin(open.dueAt(), longestWait()) && !hasCauseToWait(request);
+case "held_webhook_gap" -> !truth.hasGap;
+default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
 };
 }
 

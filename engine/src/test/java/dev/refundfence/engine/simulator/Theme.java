@@ -37,7 +37,8 @@ CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel
 FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
 OPERATORS_REFUND(1, "next_send:declined? next_send? operator_asks approve_request", "return ask"),
 PAID_TWICE(2, "next_send? ask return? dashboard dashboard?", "dashboard take_back dispute end_dispute transfer_anyway"),
-SETTLING(2, "debit stall? ask wait?", "end_debit"),
+VANISHING(5, "next_send:pending ask approve_request wait? vanish", "wait ask"),
+SETTLING(3, "debit stall? ask wait?", "end_debit"),
 PENDING(1, "next_send:pending ask wait?", "vanish complete return"),
 TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
     // A shop with a past
@@ -69,14 +70,22 @@ PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_firs
     /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
     static Theme any(String provider, boolean withPast, Random random) {
         List<Theme> themes = Stream.of(values())
-                .filter(theme -> theme.hasPast() == withPast)
+                .filter(theme -> theme.hasPast() == withPast && theme.isPossibleAt(provider))
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
         Theme drawn = themes.get(random.nextInt(themes.size()));
         return random.nextBoolean() && !withPast && provider.equals(Story.ONLY_REFUNDER) ? TWO_PAYMENTS : drawn;
     }
 
-    private boolean hasPast() {
+    private boolean isPossibleAt(String provider) {
+return switch (this) {
+case VANISHING -> provider.equals("mollie");
+case SETTLING -> provider.equals("mollie") || provider.equals("stripe");
+default -> true;
+};
+}
+
+private boolean hasPast() {
         return compareTo(MOVES_IN) >= 0;
     }
 
