@@ -400,7 +400,8 @@ truth.payoutsOf(page.payment(), payout -> payout.toldAt > 0 || page.outflows().s
         request.hasProposal = false;
 request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
-        if (command.verb() == Verb.BOTH_OWED) { request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0)); }
+        if (command.verb() == Verb.NOTHING_MOVED) { truth.payouts(own -> own.request == request && own.hasVanished).forEach(own -> own.statusIsTold = true); }
+if (command.verb() == Verb.BOTH_OWED) { request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0)); }
 if (command.verb() == Verb.SEND_AGAIN) {
             request.metSilence = truth.silent;
         }

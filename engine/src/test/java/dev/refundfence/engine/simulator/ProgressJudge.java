@@ -272,6 +272,7 @@ default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : l
 boolean isWronglyRefusedCancel(Request request, Plan plan) {
 if (request.sends == 0 && plan.isOpen(request) && !truth.hasPayout(request.payment(), payout -> payout.request == request)
 && !violations.excuse(knowledge.excuse(request.payment(), plan))
+&& !violations.excuseIf(request.hasProposal, Excuse.OPERATORS_AT_WORK)
 && !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
 violations.add("P6 a refund that was never sent cannot be cancelled", request.key); return true; } return false;
 }
