@@ -43,9 +43,11 @@ interface Api {
     Message webhook(Webhook webhook, boolean forged);
 
     /** Says that the first payment's bank debit has ended. */
-default Message debitWebhook(boolean hasArrived) { throw new UnsupportedOperationException("this brand has no bank debits here"); }
+    default Message debitWebhook(boolean hasArrived) {
+        throw new UnsupportedOperationException("this brand has no bank debits here");
+    }
 
-default String currency() {
+    default String currency() {
         return "EUR";
     }
 

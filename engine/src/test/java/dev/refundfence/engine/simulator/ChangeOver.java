@@ -1,6 +1,5 @@
 package dev.refundfence.engine.simulator;
 
-import dev.refundfence.refund.RefundState;
 import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.core.EarlierRefund;
@@ -11,6 +10,7 @@ import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.simulator.Truth.Status;
 import dev.refundfence.engine.simulator.Truth.Way;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ final class ChangeOver {
 
     private static final int TRANSFERRED_DEBT = 9;
 
-private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
+    private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
     private static final List<String> LIES = List.of("invented", "wrong_amount", "other_payment");
 
     private final Truth truth;
@@ -58,32 +58,44 @@ private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
     }
 
     private List<Payout> oldRefunds(int payment) {
-        return truth.payoutsOf(payment, payout -> payout.oldKey != null && payout.isRefund()); }
+        return truth.payoutsOf(payment, payout -> payout.oldKey != null && payout.isRefund());
+    }
 
-/** The shop has paid a debt by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
-boolean declareTransfer(Move move) {
-int payment = truth.payment;
-if (registrar.isRegistered(payment) || truth.hasFault() || truth.gone(payment, any -> true) + move.cents() > truth.captured[payment]) { return false; }
-Payout transfer = truth.pay("old_transfer_" + payment, Way.TRANSFER, truth.debt(TRANSFERRED_DEBT), move.cents(), Status.PAID);
-transfer.madeAt = Truth.START.minus(Duration.ofDays(100));
-transfer.oldKey = "o" + truth.payouts.size();
-return declare(payment, "whole");
-}
+    /** The shop has paid a debt by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
+    boolean declareTransfer(Move move) {
+        int payment = truth.payment;
+        if (registrar.isRegistered(payment)
+                || truth.hasFault()
+                || truth.gone(payment, any -> true) + move.cents() > truth.captured[payment]) {
+            return false;
+        }
+        Payout transfer = truth.pay(
+                "old_transfer_" + payment, Way.TRANSFER, truth.debt(TRANSFERRED_DEBT), move.cents(), Status.PAID);
+        transfer.madeAt = Truth.START.minus(Duration.ofDays(100));
+        transfer.oldKey = "o" + truth.payouts.size();
+        return declare(payment, "whole");
+    }
 
-/** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
-boolean askInOwnHistory(Move move) {
-int payment = truth.payment;
-if (registrar.isRegistered(payment) || truth.hasFault() || truth.hasPayout(payment, any -> true)) { return false; }
-Request request = truth.request(Asker.SHOP, truth.debt(0), move.cents());
-truth.say("The shop asks for " + move.how() + " as " + request.key + ", which its history lists too.");
-var ownRow = new EarlierRefund(request.cents, truth.now, null, request.key);
-product.ask(request, null, new Product.Registration(payment, product.api.paymentIds(payment).getFirst(), truth.stated[payment], List.of(ownRow)));
-provider.endCall();
-if (product.plan().isIn(request, RefundState.SUCCEEDED)) {
-violations.addLast("M11 a request in its own history succeeds, and is never sent", request.key);
-}
-return shop.submit(request);
-}
+    /** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
+    boolean askInOwnHistory(Move move) {
+        int payment = truth.payment;
+        if (registrar.isRegistered(payment) || truth.hasFault() || truth.hasPayout(payment, any -> true)) {
+            return false;
+        }
+        Request request = truth.request(Asker.SHOP, truth.debt(0), move.cents());
+        truth.say("The shop asks for " + move.how() + " as " + request.key + ", which its history lists too.");
+        var ownRow = new EarlierRefund(request.cents, truth.now, null, request.key);
+        product.ask(
+                request,
+                null,
+                new Product.Registration(
+                        payment, product.api.paymentIds(payment).getFirst(), truth.stated[payment], List.of(ownRow)));
+        provider.endCall();
+        if (product.plan().isIn(request, RefundState.SUCCEEDED)) {
+            violations.addLast("M11 a request in its own history succeeds, and is never sent", request.key);
+        }
+        return shop.submit(request);
+    }
 
     /** With {@code same_key} the old system pays a request that the product has got too. */
     boolean refundByOldSystem(Move move) {
@@ -129,8 +141,12 @@ return shop.submit(request);
         List<EarlierRefund> history =
                 new ArrayList<>(named.stream().map(payout -> entry(payout, how)).toList());
         List<Payout> transfers = truth.payoutsOf(payment, payout -> payout.oldKey != null && !payout.isRefund());
-if (truth.mistake != null || truth.currencyMisstated || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) { return false; }
-transfers.forEach(transfer -> history.add(transferEntry(transfer)));
+        if (truth.mistake != null
+                || truth.currencyMisstated
+                || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
+            return false;
+        }
+        transfers.forEach(transfer -> history.add(transferEntry(transfer)));
         // A shop that declares a refund knows what it has captured.
         if (truth.stated[payment] < truth.captured[payment]) {
             registrar.catchUp();
@@ -156,16 +172,18 @@ transfers.forEach(transfer -> history.add(transferEntry(transfer)));
             mislead(Excuse.FALSE_DECLARATION);
         }
         transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
-// The entry with the wrong amount names no true refund.
+        // The entry with the wrong amount names no true refund.
         for (int i = how.equals("wrong_amount") ? 1 : 0; i < named.size(); i++) {
             declared(named.get(i), history.get(i), told.contains(named.get(i)));
         }
         return true;
     }
 
-    private static EarlierRefund transferEntry(Payout transfer) { return new EarlierRefund(transfer.cents, transfer.madeAt, null, transfer.oldKey, true); }
+    private static EarlierRefund transferEntry(Payout transfer) {
+        return new EarlierRefund(transfer.cents, transfer.madeAt, null, transfer.oldKey, true);
+    }
 
-private static EarlierRefund entry(Payout payout, String how) {
+    private static EarlierRefund entry(Payout payout, String how) {
         boolean onlyAmount = how.equals("amount_only");
         return new EarlierRefund(
                 payout.cents,
@@ -209,7 +227,8 @@ private static EarlierRefund entry(Payout payout, String how) {
                     && (truth.hasDoubt(each, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
                             || !truth.payoutsOf(payment, payout -> !payout.isLive())
                                     .isEmpty());
-            if (after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE) && !violations.excuseIf(readHasNews, Excuse.READ_HAS_NEWS)) {
+            if (after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE)
+                    && !violations.excuseIf(readHasNews, Excuse.READ_HAS_NEWS)) {
                 violations.addLast("M8 a declaration raises what is refundable", change);
             }
         }
@@ -269,7 +288,7 @@ private static EarlierRefund entry(Payout payout, String how) {
     }
 
     private void mislead(Excuse why) {
-violations.excuse(why);
+        violations.excuse(why);
         truth.booksAreMisled = true;
         truth.hasTrouble = true;
         truth.doubtAllPayments(Doubt.FALSE_INPUT);

@@ -208,8 +208,8 @@ final class Desk {
     private final WebhookGaps gaps;
     private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
-private List<Case> inbox;
-private long inboxAsOf = -1;
+    private List<Case> inbox;
+    private long inboxAsOf = -1;
     private int commands;
 
     Desk(Product product) {
@@ -221,19 +221,29 @@ private long inboxAsOf = -1;
     }
 
     /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
-List<Case> inbox() {
-if (inboxAsOf != product.stage.transactions()) {
-inbox = new WorkList(transactions).page(null, WorkList.SortOrder.AGE, 0, 100).stream()
-.map(item -> new Case(Product.payment(item.paymentId()), item.operationKey(), item.reason(), item.awaitingApproval())).toList();
-inboxAsOf = product.stage.transactions();
-}
-return inbox;
-}
+    List<Case> inbox() {
+        if (inboxAsOf != product.stage.transactions()) {
+            inbox = new WorkList(transactions)
+                    .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
+                            .map(item -> new Case(
+                                    Product.payment(item.paymentId()),
+                                    item.operationKey(),
+                                    item.reason(),
+                                    item.awaitingApproval()))
+                            .toList();
+            inboxAsOf = product.stage.transactions();
+        }
+        return inbox;
+    }
 
-/** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
-List<Case> cases() {
-return inbox().stream().filter(item -> Stream.of(WaitsFor.Simple.values()).noneMatch(wait -> wait.word().equals(item.reason())) && !item.reason().startsWith(WaitsFor.Held.PREFIX)).toList();
-}
+    /** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
+    List<Case> cases() {
+        return inbox().stream()
+                .filter(item -> Stream.of(WaitsFor.Simple.values())
+                                .noneMatch(wait -> wait.word().equals(item.reason()))
+                        && !item.reason().startsWith(WaitsFor.Held.PREFIX))
+                .toList();
+    }
 
     /** Null if the product does not have the refund. */
     Page open(Request request) {

@@ -6,7 +6,8 @@ package dev.refundfence.engine.simulator;
  */
 enum Excuse {
     // The story has no verdict, or none about its sums.
-    WRONG_REGISTRATION_SENT("the shop registered a wrong id or currency that cannot be checked, and a send followed it"),
+    WRONG_REGISTRATION_SENT(
+            "the shop registered a wrong id or currency that cannot be checked, and a send followed it"),
     WRONG_REGISTRATION_STAYS("money moved before the shop corrected its registration, or it never did"),
     FALSE_DECLARATION("the shop declared a false refund that no complete list contradicts"),
     AMBIGUOUS_DECLARATION("the shop declared a refund without its id, and neither amount nor date identifies it"),
@@ -33,9 +34,10 @@ enum Excuse {
     BARE_CONTRACT("something went wrong at an archetype, which promises too little to say what can be found out"),
     CASE_IS_OPEN("the difference is in the inbox, and is judged again when operators have closed it"),
     ENDED_BY_OPERATORS("operators themselves have ended their own refund as unpaid"),
-    OPERATORS_AT_WORK("operators have proposed a decision on the refund in review, or asked for one that may replace it"),
-JUST_LOOKED_UP("webhooks cause at most one look-up of a refund in the provider's shortest polling interval"),
-SLOW_ROUNDS("the payment had a doubt, during which the simulator's workers run only every few days"),
+    OPERATORS_AT_WORK(
+            "operators have proposed a decision on the refund in review, or asked for one that may replace it"),
+    JUST_LOOKED_UP("webhooks cause at most one look-up of a refund in the provider's shortest polling interval"),
+    SLOW_ROUNDS("the payment had a doubt, during which the simulator's workers run only every few days"),
     SEVERAL_DOUBTS("decisions are not counted where doubts multiply"),
     STORED_REFUSAL("the request did not fit when it was first refused, and a key keeps its answer"),
     READ_HAS_NEWS("a declaration's read may show a return, or refute a report"),

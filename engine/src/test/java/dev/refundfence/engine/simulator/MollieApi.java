@@ -91,8 +91,12 @@ final class MollieApi implements Api {
                 {"id":"%s","mode":"test","status":"%s","amount":%s,"amountRefunded":%s,"amountChargedBack":%s,"_links":{%s}}\
                 """.formatted(
                         paymentIds(payment).getFirst(),
-                        switch (provider.debit(payment)) { case SETTLING -> "pending"; case ARRIVED -> "paid"; case FAILED -> "failed"; },
-amount(provider.captured(payment)),
+                        switch (provider.debit(payment)) {
+                            case SETTLING -> "pending";
+                            case ARRIVED -> "paid";
+                            case FAILED -> "failed";
+                        },
+                        amount(provider.captured(payment)),
                         amount(provider.refunded(payment)),
                         amount(provider.chargedBack(payment)),
                         provider.wasDisputed(payment) ? "\"chargebacks\":{\"href\":\"https://api.mollie.com\"}" : ""));
@@ -116,15 +120,18 @@ amount(provider.captured(payment)),
                                 ? ""
                                 : ",\"_embedded\":{\"entity\":" + json(webhook.about()) + "}");
         return signed(body, forged);
-}
+    }
 
-@Override
-public Message debitWebhook(boolean hasArrived) {
-return signed("{\"id\":\"event_debit\",\"type\":\"payment.%s\",\"entityId\":\"tr_1\"}".formatted(hasArrived ? "paid" : "failed"), false);
-}
+    @Override
+    public Message debitWebhook(boolean hasArrived) {
+        return signed(
+                "{\"id\":\"event_debit\",\"type\":\"payment.%s\",\"entityId\":\"tr_1\"}"
+                        .formatted(hasArrived ? "paid" : "failed"),
+                false);
+    }
 
-private static Message signed(String body, boolean forged) {
-return new Message(
+    private static Message signed(String body, boolean forged) {
+        return new Message(
                 Map.of("x-mollie-signature", "sha256=" + hexHmac(forged ? "guessed" : WEBHOOK_SECRET, body)), body);
     }
 

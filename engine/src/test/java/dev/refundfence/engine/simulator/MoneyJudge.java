@@ -1,8 +1,5 @@
 package dev.refundfence.engine.simulator;
 
-import java.time.temporal.ChronoUnit;
-import dev.refundfence.engine.simulator.Product.Plan;
-import dev.refundfence.engine.simulator.Truth.Doubt;
 import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.engine.simulator.Desk.Case;
@@ -10,7 +7,9 @@ import dev.refundfence.engine.simulator.Desk.Command;
 import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Desk.Verb;
 import dev.refundfence.engine.simulator.Product.Books;
+import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Truth.Asker;
+import dev.refundfence.engine.simulator.Truth.Doubt;
 import dev.refundfence.engine.simulator.Truth.Heard;
 import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
@@ -19,6 +18,7 @@ import dev.refundfence.engine.simulator.Truth.Way;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -33,7 +33,7 @@ final class MoneyJudge {
     private final ProviderContract contract;
     private final Violations violations;
     private final Runnable callersListen;
-private final Knowledge knowledge;
+    private final Knowledge knowledge;
 
     MoneyJudge(Truth truth, Story story, Violations violations, Runnable callersListen) {
         this.truth = truth;
@@ -41,7 +41,7 @@ private final Knowledge knowledge;
         this.violations = violations;
         this.callersListen = callersListen;
         contract = story.contract();
-knowledge = new Knowledge(truth, story);
+        knowledge = new Knowledge(truth, story);
     }
 
     void paid(Request request) {
@@ -56,13 +56,19 @@ knowledge = new Knowledge(truth, story);
         if (request.inKronur) {
             broken("M2 a send begins in another currency than was requested", send + " euros, requested in krónur");
         }
-        if (cents != request.cents) { broken("M2 a send begins with another amount than was requested", send); }
-if (truth.paused) { broken("M2 a send begins during a pause", send); }
-if (request.awaitsApproval()) {
+        if (cents != request.cents) {
+            broken("M2 a send begins with another amount than was requested", send);
+        }
+        if (truth.paused) {
+            broken("M2 a send begins during a pause", send);
+        }
+        if (request.awaitsApproval()) {
             broken("M2 a send begins without its approval", send);
         }
-        if (truth.debit(request.payment()) != BankDebit.State.ARRIVED) { broken("M2 a send begins although the payment's money has not arrived", send); }
-// A resend of a refund that is paid moves nothing more, or breaks M1.
+        if (truth.debit(request.payment()) != BankDebit.State.ARRIVED) {
+            broken("M2 a send begins although the payment's money has not arrived", send);
+        }
+        // A resend of a refund that is paid moves nothing more, or breaks M1.
         if (!truth.sentFor(request).isEmpty()) {
             return;
         }
@@ -119,7 +125,8 @@ if (request.awaitsApproval()) {
         if (request.cancelIsRemembered) {
             broken("M3 a transfer is accepted unwarned for a refund that its caller has cancelled", request.key);
         }
-        for (Payout earlier : knownToHavePaid(request)) { if (!violations.excuseIf(warned, Excuse.OPERATORS_WERE_WARNED)) {
+        for (Payout earlier : knownToHavePaid(request)) {
+            if (!violations.excuseIf(warned, Excuse.OPERATORS_WERE_WARNED)) {
                 broken(
                         "M3 a transfer is accepted unwarned for a debt that is paid by " + describe(earlier),
                         request.key + " after " + name(earlier));
@@ -153,7 +160,9 @@ if (request.awaitsApproval()) {
         Instant listedAt = payout.madeAt.plus(contract.lookup().visibilityDelay());
         boolean isUnlisted =
                 story.isAt(Brand.PAYPAL) && payout.isRefund() && listedAt.isAfter(truth.now.minusSeconds(10));
-        return !violations.excuseIf(!contract.capabilities().readsPayment(), Excuse.NEVER_REPORTED) && !violations.excuseIf(mayBeHidden, Excuse.HIDDEN_IN_TOTAL) && !violations.excuseIf(isUnlisted, Excuse.NOT_LISTED_YET);
+        return !violations.excuseIf(!contract.capabilities().readsPayment(), Excuse.NEVER_REPORTED)
+                && !violations.excuseIf(mayBeHidden, Excuse.HIDDEN_IN_TOTAL)
+                && !violations.excuseIf(isUnlisted, Excuse.NOT_LISTED_YET);
     }
 
     /**
@@ -172,7 +181,9 @@ if (request.awaitsApproval()) {
         boolean wasKnown = payout.toldAt > 0 && accepted.stream().noneMatch(other -> other.acceptedAt < payout.toldAt);
         boolean isOld = payout.way == Way.DASHBOARD
                 && accepted.stream().allMatch(other -> !other.askedAt.isBefore(payout.madeAt.plus(LONG_BEFORE)));
-        return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT) || violations.excuseIf(contract.looksUpByDifference() && payout.cents < request.cents, Excuse.ONLY_A_TOTAL);
+        return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT)
+                || violations.excuseIf(
+                        contract.looksUpByDifference() && payout.cents < request.cents, Excuse.ONLY_A_TOTAL);
     }
 
     /**
@@ -199,7 +210,7 @@ if (request.awaitsApproval()) {
                         && truth.requestsOf(payout.payment()).stream()
                                 .noneMatch(other -> other != request && other.wasUnanswered));
         if (nothingIsLeft || (contract.account().onlyRefunder() && !isDisproved)) {
-violations.excuse(Excuse.ONLY_A_TOTAL);
+            violations.excuse(Excuse.ONLY_A_TOTAL);
             others.stream()
                     .filter(payout -> !payout.madeAt.isBefore(request.sentTime))
                     .forEach(payout -> payout.request = request);
@@ -209,16 +220,18 @@ violations.excuse(Excuse.ONLY_A_TOTAL);
     }
 
     /** A decision has taken effect without a second operator. {@code request} is null if it is about a payment. */
-void appliedWithoutApproval(Request request, Verb verb) {
-boolean isAllowed = switch (verb) {
-case LOOK_AGAIN, BOOK -> true;
-case NOTHING_MOVED -> request.cents <= Truth.THRESHOLD || request.inKronur;
-default -> false;
-};
-if (!isAllowed) { violations.add("M6 one operator makes a decision that needs two", verb.name()); }
-}
+    void appliedWithoutApproval(Request request, Verb verb) {
+        boolean isAllowed = switch (verb) {
+            case LOOK_AGAIN, BOOK -> true;
+            case NOTHING_MOVED -> request.cents <= Truth.THRESHOLD || request.inKronur;
+            default -> false;
+        };
+        if (!isAllowed) {
+            violations.add("M6 one operator makes a decision that needs two", verb.name());
+        }
+    }
 
-void decidedAlone(Request request, Command command) {
+    void decidedAlone(Request request, Command command) {
         if (command.verb() == Verb.BOOK && !isReal(request, command)) {
             broken(
                     "M6 one operator books money that was never paid"
@@ -241,59 +254,92 @@ void decidedAlone(Request request, Command command) {
                 truth.requests(other -> other.acceptedAt > 0 && (other.asker == Asker.SHOP || other.approved)).stream()
                         .mapToLong(other -> other.cents)
                         .sum();
-        if (used + request.cents <= Truth.DAILY_LIMIT && !violations.excuseIf(truth.mistake != null || truth.hasDoubt(0, Doubt.FALSE_INPUT), Excuse.FALSE_INPUT)) {
+        if (used + request.cents <= Truth.DAILY_LIMIT
+                && !violations.excuseIf(
+                        truth.mistake != null || truth.hasDoubt(0, Doubt.FALSE_INPUT), Excuse.FALSE_INPUT)) {
             broken("M7 a refund within the daily limit is refused", request.key + " after " + euros(used));
         }
     }
 
     /** A request is refused for another cause than the daily limit, and not by a stored refusal. */
-void refused(Request request, Plan plan) {
-int payment = request.payment();
-long taken = knowledge.mostTaken(payment, plan);
-if (taken + request.cents <= truth.stated[payment] && !violations.excuse(knowledge.excuse(payment, plan)) && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
-violations.add("M7 a refund that fits is refused" + (truth.mayLookDisputed(payment) ? " during a dispute" : ""), request.key + " after " + euros(taken));
-}
-}
+    void refused(Request request, Plan plan) {
+        int payment = request.payment();
+        long taken = knowledge.mostTaken(payment, plan);
+        if (taken + request.cents <= truth.stated[payment]
+                && !violations.excuse(knowledge.excuse(payment, plan))
+                && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
+            violations.add(
+                    "M7 a refund that fits is refused" + (truth.mayLookDisputed(payment) ? " during a dispute" : ""),
+                    request.key + " after " + euros(taken));
+        }
+    }
 
-void accepted(Request request, Plan plan) {
-int payment = request.payment();
-long taken = knowledge.leastTaken(payment, plan);
-if (taken > truth.captured[payment] && !mayLackMoney(payment, plan)) {
-violations.add("M2 a refund is accepted that exceeds the captured amount", request.key + " makes " + euros(taken));
-}
-Instant today = truth.now.truncatedTo(ChronoUnit.DAYS);
-long used = truth.requests(other -> other.asker == Asker.SHOP && other.acceptedAt > 0 && !other.isHistory && !other.inKronur && !other.heard.isUnpaid() && !other.askedAt.isBefore(today)).stream().mapToLong(other -> other.cents).sum();
-if (used > Truth.DAILY_LIMIT) {
-violations.add("M2 a refund is accepted beyond the daily limit", request.key + " makes " + euros(used));
-}
-}
+    void accepted(Request request, Plan plan) {
+        int payment = request.payment();
+        long taken = knowledge.leastTaken(payment, plan);
+        if (taken > truth.captured[payment] && !mayLackMoney(payment, plan)) {
+            violations.add(
+                    "M2 a refund is accepted that exceeds the captured amount", request.key + " makes " + euros(taken));
+        }
+        Instant today = truth.now.truncatedTo(ChronoUnit.DAYS);
+        long used = truth
+                .requests(other -> other.asker == Asker.SHOP
+                        && other.acceptedAt > 0
+                        && !other.isHistory
+                        && !other.inKronur
+                        && !other.heard.isUnpaid()
+                        && !other.askedAt.isBefore(today))
+                .stream()
+                .mapToLong(other -> other.cents)
+                .sum();
+        if (used > Truth.DAILY_LIMIT) {
+            violations.add("M2 a refund is accepted beyond the daily limit", request.key + " makes " + euros(used));
+        }
+    }
 
-/** Whenever the workers have done all that is due. */
-void idle(Plan plan) {
-plan.taken().forEach((payment, taken) -> {
-if (taken > knowledge.mostTaken(payment, plan) && !violations.excuse(knowledge.excuse(payment, plan))) {
-violations.add("M4 the balance counts money that is neither reserved nor gone", euros(taken));
-}
-if (taken < knowledge.leastTaken(payment, plan) && !mayLackMoney(payment, plan)) {
-violations.add("M4 the balance lacks money that the product was shown", euros(taken));
-}
-});
-}
+    /** Whenever the workers have done all that is due. */
+    void idle(Plan plan) {
+        plan.taken().forEach((payment, taken) -> {
+            if (taken > knowledge.mostTaken(payment, plan) && !violations.excuse(knowledge.excuse(payment, plan))) {
+                violations.add("M4 the balance counts money that is neither reserved nor gone", euros(taken));
+            }
+            if (taken < knowledge.leastTaken(payment, plan) && !mayLackMoney(payment, plan)) {
+                violations.add("M4 the balance lacks money that the product was shown", euros(taken));
+            }
+        });
+    }
 
-private boolean mayLackMoney(int payment, Plan plan) {
-return violations.excuse(knowledge.excuse(payment, plan)) || violations.excuseIf(contract.looksUpByDifference() && truth.hasPayout(payment, payout -> payout.isRefund() && (payout.way == Way.DASHBOARD || payout.request.sendFaults > 0)), Excuse.ONLY_A_TOTAL);
-}
+    private boolean mayLackMoney(int payment, Plan plan) {
+        return violations.excuse(knowledge.excuse(payment, plan))
+                || violations.excuseIf(
+                        contract.looksUpByDifference()
+                                && truth.hasPayout(
+                                        payment,
+                                        payout -> payout.isRefund()
+                                                && (payout.way == Way.DASHBOARD || payout.request.sendFaults > 0)),
+                        Excuse.ONLY_A_TOTAL);
+    }
 
-/** A caller hears that a refund has failed. */
-void reportedAsFailed(Request request) {
-boolean hasCause = request.refusal != null || request.closedByHand || request.inKronur || truth.debit(request.payment()) == BankDebit.State.FAILED
-|| truth.hasPayout(request.payment(), payout -> payout.way == Way.DISPUTE ? payout.wasEverPaid : payout.request == request && (!payout.isLive() || payout.revivals > 0 || payout.keyedAt > 0));
-if (!hasCause && !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_INPUT, Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
-violations.add("M7 a refund fails that nobody has refused", request.key);
-}
-}
+    /** A caller hears that a refund has failed. */
+    void reportedAsFailed(Request request) {
+        boolean hasCause = request.refusal != null
+                || request.closedByHand
+                || request.inKronur
+                || truth.debit(request.payment()) == BankDebit.State.FAILED
+                || truth.hasPayout(
+                        request.payment(),
+                        payout -> payout.way == Way.DISPUTE
+                                ? payout.wasEverPaid
+                                : payout.request == request
+                                        && (!payout.isLive() || payout.revivals > 0 || payout.keyedAt > 0));
+        if (!hasCause
+                && !violations.excuseIf(
+                        truth.hasDoubt(request.payment(), Doubt.FALSE_INPUT, Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+            violations.add("M7 a refund fails that nobody has refused", request.key);
+        }
+    }
 
-/** How much of the payment the product can know to be captured. */
+    /** How much of the payment the product can know to be captured. */
     long knownCapture(int payment) {
         return story.showsCapture() && truth.mistake == null ? truth.captured[payment] : truth.stated[payment];
     }
@@ -320,7 +366,8 @@ violations.add("M7 a refund fails that nobody has refused", request.key);
         long taken = truth.asked(request.payment(), other -> other != request && !other.heard.isUnpaid());
         if (!truth.hasFault()
                 && request.acceptedAt == 0
-                && taken + request.cents <= Truth.CAPTURED && !violations.excuseIf(request.didNotFit, Excuse.STORED_REFUSAL)) {
+                && taken + request.cents <= Truth.CAPTURED
+                && !violations.excuseIf(request.didNotFit, Excuse.STORED_REFUSAL)) {
             broken("M7 a refund that fits is refused for good", request.key + " after " + euros(taken));
         }
     }
@@ -352,14 +399,16 @@ violations.add("M7 a refund fails that nobody has refused", request.key);
     }
 
     /** The product was shown how each of this payment's payouts ended, so its callers must know that without any file. */
-void upToDate(int payment) {
-for (Request request : truth.requests(any -> any.payment() == payment && any.acceptedAt > 0)) {
-String difference = difference(request);
-if (difference != null) { broken("M4 until a file comes, a refund " + request.heard.words + ", but " + difference, request.key); }
-}
-}
+    void upToDate(int payment) {
+        for (Request request : truth.requests(any -> any.payment() == payment && any.acceptedAt > 0)) {
+            String difference = difference(request);
+            if (difference != null) {
+                broken("M4 until a file comes, a refund " + request.heard.words + ", but " + difference, request.key);
+            }
+        }
+    }
 
-/** When all work has ended and the true file is uploaded, before its cases are closed. */
+    /** When all work has ended and the true file is uploaded, before its cases are closed. */
     void atRest(IntFunction<Books> books, List<Case> cases) {
         if (!truth.hasFault()) {
             truth.requests(request -> request.heard == Heard.FAILED)
@@ -381,12 +430,15 @@ if (difference != null) { broken("M4 until a file comes, a refund " + request.he
     private void compare(String rule, IntFunction<Books> books, List<Case> cases) {
         for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
             String difference = difference(request);
-if (difference != null && !violations.excuseIf(cases.stream().anyMatch(open -> isAbout(open, request)), Excuse.CASE_IS_OPEN)) {
+            if (difference != null
+                    && !violations.excuseIf(
+                            cases.stream().anyMatch(open -> isAbout(open, request)), Excuse.CASE_IS_OPEN)) {
                 broken(rule + "a refund " + request.heard.words + ", but " + difference, request.key);
             }
         }
         for (int payment : truth.paymentsInUse()) {
-            if (!violations.excuseIf(truth.currencyMisstated, Excuse.WRONG_REGISTRATION_STAYS) && !violations.excuseIf(!about(payment, cases).isEmpty(), Excuse.CASE_IS_OPEN)) {
+            if (!violations.excuseIf(truth.currencyMisstated, Excuse.WRONG_REGISTRATION_STAYS)
+                    && !violations.excuseIf(!about(payment, cases).isEmpty(), Excuse.CASE_IS_OPEN)) {
                 compare(rule, books.apply(payment), truth.gone(payment, any -> true));
             }
         }
@@ -422,7 +474,8 @@ if (difference != null && !violations.excuseIf(cases.stream().anyMatch(open -> i
         // If both systems have paid its key, the caller has heard of one payout.
         boolean wasSent = !truth.sentFor(request).isEmpty();
         long refunded = truth.gone(payout -> payout.request == request
-                && (payout.isRefund() || payout.isHistory) && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
+                && (payout.isRefund() || payout.isHistory)
+                && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
         long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
         return switch (request.heard) {
             case ACCEPTED -> "nobody works on it";

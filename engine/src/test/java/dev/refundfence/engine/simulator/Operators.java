@@ -1,10 +1,10 @@
 package dev.refundfence.engine.simulator;
 
-import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Desk.Answer;
 import dev.refundfence.engine.simulator.Desk.Command;
 import dev.refundfence.engine.simulator.Desk.Listed;
 import dev.refundfence.engine.simulator.Desk.Page;
+import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Desk.Verb;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Decision;
@@ -202,7 +202,7 @@ final class Operators {
         if (answer instanceof Answer.Applied) {
             applied(page, command);
             money.appliedWithoutApproval(request, command.verb());
-money.decidedAlone(request, command);
+            money.decidedAlone(request, command);
         }
         return answer;
     }
@@ -360,17 +360,21 @@ money.decidedAlone(request, command);
             }
         } else {
             applied(page, command);
-money.appliedWithoutApproval(request, command.verb());
+            money.appliedWithoutApproval(request, command.verb());
         }
         return answer;
     }
 
     private void record(Page page, Command command, String reason, String line) {
         truth.fault(line);
-if (page.request() != null) { page.request().hasProposal = true; }
+        if (page.request() != null) {
+            page.request().hasProposal = true;
+        }
         truth.decisions.add(new Decision(page.payment(), command.verb(), reason));
-        if (command.verb() == Verb.BOOK && command.id().endsWith("x")) { truth.doubt(page.payment(), Doubt.FALSE_INPUT); }
-if (reason == null) {
+        if (command.verb() == Verb.BOOK && command.id().endsWith("x")) {
+            truth.doubt(page.payment(), Doubt.FALSE_INPUT);
+        }
+        if (reason == null) {
             truth.doubt(page.payment(), Doubt.OPERATORS_ACT);
         }
     }
@@ -389,20 +393,32 @@ if (reason == null) {
     }
 
     private void applied(Page page, Command command) {
-if (command.verb() == Verb.ACCEPT && page.differences().stream().anyMatch(open -> open.id() == command.number() && open.topic() == Topic.TOO_MUCH_PAID)) {
-truth.payoutsOf(page.payment(), payout -> payout.toldAt > 0 || page.outflows().stream().anyMatch(listed -> listed.reference().equals(payout.id))).forEach(payout -> payout.wasInAcceptedCase = true);
-}
+        if (command.verb() == Verb.ACCEPT
+                && page.differences().stream()
+                        .anyMatch(open -> open.id() == command.number() && open.topic() == Topic.TOO_MUCH_PAID)) {
+            truth.payoutsOf(
+                            page.payment(),
+                            payout -> payout.toldAt > 0
+                                    || page.outflows().stream()
+                                            .anyMatch(
+                                                    listed -> listed.reference().equals(payout.id)))
+                    .forEach(payout -> payout.wasInAcceptedCase = true);
+        }
         Request request = page.request();
         if (request == null) {
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
             return;
         }
         request.hasProposal = false;
-request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
+        request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
-        if (command.verb() == Verb.NOTHING_MOVED) { truth.payouts(own -> own.request == request && own.hasVanished).forEach(own -> own.statusIsTold = true); }
-if (command.verb() == Verb.BOTH_OWED) { request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0)); }
-if (command.verb() == Verb.SEND_AGAIN) {
+        if (command.verb() == Verb.NOTHING_MOVED) {
+            truth.payouts(own -> own.request == request && own.hasVanished).forEach(own -> own.statusIsTold = true);
+        }
+        if (command.verb() == Verb.BOTH_OWED) {
+            request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0));
+        }
+        if (command.verb() == Verb.SEND_AGAIN) {
             request.metSilence = truth.silent;
         }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {

@@ -1,7 +1,7 @@
 package dev.refundfence.engine.simulator;
 
-import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Desk.Case;
+import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Doubt;
 import dev.refundfence.engine.simulator.Truth.Way;
@@ -37,8 +37,8 @@ final class Play implements Workers.Surroundings {
     private final MoneyJudge money;
     private final ProgressJudge progress;
     private final InboxJudge inbox;
-private final DebtJudge debts;
-private final Provider provider;
+    private final DebtJudge debts;
+    private final Provider provider;
     private final Workers workers;
     private final Product product;
     private final Desk desk;
@@ -49,7 +49,7 @@ private final Provider provider;
     private final CaseClosers closers;
     private final Uploads uploads;
     private final Pauses pauses;
-private final BankDebit debit;
+    private final BankDebit debit;
     private final Failover failover;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
@@ -59,8 +59,8 @@ private final BankDebit debit;
         money = new MoneyJudge(truth, story, violations, this::callersListen);
         progress = new ProgressJudge(truth, story, violations, this::callersListen);
         inbox = new InboxJudge(truth, story, violations, progress);
-debts = new DebtJudge(truth, story, violations);
-provider = new Provider(truth, story, money);
+        debts = new DebtJudge(truth, story, violations);
+        provider = new Provider(truth, story, money);
         workers = new Workers(
                 truth,
                 provider,
@@ -72,7 +72,7 @@ provider = new Provider(truth, story, money);
         product = workers.product;
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
-debit = new BankDebit(truth, story, provider, product);
+        debit = new BankDebit(truth, story, provider, product);
         uploads = new Uploads(truth, story, desk);
         registrar = new Registrar(truth, story, provider, product, violations);
         shop = new Shop(truth, product, registrar, money, progress);
@@ -92,7 +92,14 @@ debit = new BankDebit(truth, story, provider, product);
             violations.addLast("an exception: " + e.getClass().getSimpleName(), Result.stackTrace(e));
         }
         callersListen();
-        return new Result(story.with(played), violations.all(), violations.lines(), outcome(), decisions(), violations.excuses(), violations.doubts());
+        return new Result(
+                story.with(played),
+                violations.all(),
+                violations.lines(),
+                outcome(),
+                decisions(),
+                violations.excuses(),
+                violations.doubts());
     }
 
     private void playWhile(BooleanSupplier goOn) {
@@ -135,9 +142,9 @@ debit = new BankDebit(truth, story, provider, product);
             case REOPEN -> provider.reopenDispute(move);
             case PARTIAL_CAPTURE -> provider.captureAPart();
             case VANISH -> provider.vanish(move);
-case DEBIT -> debit.begin();
-case END_DEBIT -> debit.end(move.how().equals("arrives"));
-case WEBHOOKS -> provider.switchWebhooks(move);
+            case DEBIT -> debit.begin();
+            case END_DEBIT -> debit.end(move.how().equals("arrives"));
+            case WEBHOOKS -> provider.switchWebhooks(move);
             case DELIVER -> workers.deliverLate(move);
             case STALL -> workers.planStall(move);
             case CRASH -> workers.planCrash(move);
@@ -164,8 +171,8 @@ case WEBHOOKS -> provider.switchWebhooks(move);
             case DECLARE -> changeOver.declare(move);
             case REPLAY -> changeOver.replay(move);
             case OLD_TRANSFER -> changeOver.declareTransfer(move);
-case ASK_IN_OWN_HISTORY -> changeOver.askInOwnHistory(move);
-case CARRY -> registrar.carry(move);
+            case ASK_IN_OWN_HISTORY -> changeOver.askInOwnHistory(move);
+            case CARRY -> registrar.carry(move);
             case FIRST_PARCEL -> registrar.captureFirstParcel();
             case CAPTURE_MORE -> registrar.captureTheRest(move);
             case REPEAT_FIRST_PARCEL -> registrar.repeatFirstParcel();
@@ -180,9 +187,14 @@ case CARRY -> registrar.carry(move);
     }
 
     @Override
-public void workersAreIdle(Plan plan) { money.idle(plan); debts.idle(plan); progress.idle(plan); inbox.idle(plan); }
+    public void workersAreIdle(Plan plan) {
+        money.idle(plan);
+        debts.idle(plan);
+        progress.idle(plan);
+        inbox.idle(plan);
+    }
 
-@Override
+    @Override
     public void shopReports(Provider.Shown dispute) {
         shop.report(dispute);
     }
@@ -216,11 +228,11 @@ public void workersAreIdle(Plan plan) { money.idle(plan); debts.idle(plan); prog
         workers.calmDown();
         failover.failOver();
         shop.listen();
-debts.requireInInbox(workers.plan(), desk::inbox);
-truth.say("The faults stop.");
+        debts.requireInInbox(workers.plan(), desk::inbox);
+        truth.say("The faults stop.");
         registrar.catchUp();
         provider.calmDown();
-debit.end(true);
+        debit.end(true);
         workers.work();
         shop.clearMarks();
         pauses.resume();
@@ -228,7 +240,7 @@ debit.end(true);
         failover.coverGap();
         settle();
         if (truth.booksAreMisled) {
-debts.atRest(workers.plan(), desk::inbox);
+            debts.atRest(workers.plan(), desk::inbox);
             product.audit().forEach(money::miscounted);
             return;
         }
@@ -238,8 +250,8 @@ debts.atRest(workers.plan(), desk::inbox);
             settle();
         }
         debts.requireInInbox(workers.plan(), desk::inbox);
-progress.beforeFile(workers.plan());
-money.beforeFile(product::books, cases());
+        progress.beforeFile(workers.plan());
+        money.beforeFile(product::books, cases());
         closeCases();
         uploadLastFile();
         if (violations.endTheStory()) {
@@ -252,8 +264,8 @@ money.beforeFile(product::books, cases());
             money.afterClosing(product::books, cases());
         }
         debts.atRest(workers.plan(), desk::inbox);
-debts.atEnd(workers.plan(), product::announcedOutsideMoney);
-progress.atEnd();
+        debts.atEnd(workers.plan(), product::announcedOutsideMoney);
+        progress.atEnd();
     }
 
     private void uploadLastFile() {
@@ -261,7 +273,7 @@ progress.atEnd();
                 .filter(payment -> progress.isUpToDate(payment, workers.plan()))
                 .toList();
         upToDate.forEach(money::upToDate);
-if (!violations.endTheStory() && uploads.uploadTrueFile()) {
+        if (!violations.endTheStory() && uploads.uploadTrueFile()) {
             settle();
             closeDisputes();
             progress.afterFileWithoutNews(upToDate, workers.plan().cases());

@@ -124,7 +124,15 @@ class Product {
      * @param flag whether a refund is in the dispatcher's queue or was declared, a look-up is for a hint, or a payment is disputed
      */
     private record Row(
-            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag, String lastEvent) {
+            String kind,
+            long id,
+            String payment,
+            String key,
+            Instant at,
+            String reason,
+            String state,
+            boolean flag,
+            String lastEvent) {
 
         static Row of(ResultSet row) throws SQLException {
             LocalDateTime at = row.getObject(5, LocalDateTime.class);
@@ -136,7 +144,8 @@ class Product {
                     at == null ? null : at.toInstant(ZoneOffset.UTC),
                     row.getString(6),
                     row.getString(7),
-                    row.getBoolean(8), row.getString(9));
+                    row.getBoolean(8),
+                    row.getString(9));
         }
     }
 
@@ -177,11 +186,13 @@ class Product {
     /** A refund that is open and not in review. {@code dueAt}: when a worker may claim it; null while it is held. */
     record Open(String key, Instant dueAt, String waitsFor) {
 
-boolean awaitsApproval() { return new WaitsFor.Held(HoldReason.APPROVAL).word().equals(waitsFor); }
-}
+        boolean awaitsApproval() {
+            return new WaitsFor.Held(HoldReason.APPROVAL).word().equals(waitsFor);
+        }
+    }
 
-/** An accepted refund. {@code lastEvent}: the type of its newest event; null if it has none. */
-record Stored(RefundState state, String lastEvent) {}
+    /** An accepted refund. {@code lastEvent}: the type of its newest event; null if it has none. */
+    record Stored(RefundState state, String lastEvent) {}
 
     /**
      * The look-up of outflow {@code id}, or a read of {@code payment} if that is not null.
@@ -199,13 +210,23 @@ record Stored(RefundState state, String lastEvent) {}
      * @param unchecked the payments with a report that the product has yet to confirm or refute
      * @param taken by payment, all that is reserved or has left
      */
-    record Plan(List<Open> refunds, List<LookUp> lookUps, List<Case> cases, Set<Integer> disputed, Set<Integer> unchecked, Map<Integer, Long> taken, Map<String, Stored> stored) {
+    record Plan(
+            List<Open> refunds,
+            List<LookUp> lookUps,
+            List<Case> cases,
+            Set<Integer> disputed,
+            Set<Integer> unchecked,
+            Map<Integer, Long> taken,
+            Map<String, Stored> stored) {
 
-boolean isIn(Request request, RefundState... anyOf) {
-return stored.containsKey(request.key) && List.of(anyOf).contains(stored.get(request.key).state());
-}
+        boolean isIn(Request request, RefundState... anyOf) {
+            return stored.containsKey(request.key)
+                    && List.of(anyOf).contains(stored.get(request.key).state());
+        }
 
-boolean isOpen(Request request) { return isIn(request, RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW); }
+        boolean isOpen(Request request) {
+            return isIn(request, RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW);
+        }
 
         boolean waitsForWorkers(Request request) {
             return refunds.stream().anyMatch(open -> open.key().equals(request.key) && !open.awaitsApproval());
@@ -428,16 +449,18 @@ boolean isOpen(Request request) { return isIn(request, RefundState.READY, Refund
     }
 
     /** The ids of the outside money that the shop's events have announced, and have not taken back. */
-Set<String> announcedOutsideMoney() {
-Set<String> ids = new HashSet<>();
-stage.observe("SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id", row -> {
-String id = Json.parse(row.getString(2)).string("reference");
-return row.getString(1).equals("outside.booked") ? ids.add(id) : ids.remove(id);
-});
-return ids;
-}
+    Set<String> announcedOutsideMoney() {
+        Set<String> ids = new HashSet<>();
+        stage.observe(
+                "SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id",
+                row -> {
+                    String id = Json.parse(row.getString(2)).string("reference");
+                    return row.getString(1).equals("outside.booked") ? ids.add(id) : ids.remove(id);
+                });
+        return ids;
+    }
 
-/** Whether the refund is shown as paid or as open; null if it is neither. */
+    /** Whether the refund is shown as paid or as open; null if it is neither. */
     Heard read(Request request) {
         String query = "SELECT state FROM refund_jobs WHERE operation_key = '" + request.key + "'";
         RefundState state =
@@ -479,7 +502,14 @@ return ids;
     Plan plan() {
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
-            plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), new HashMap<>());
+            plan = new Plan(
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashMap<>(),
+                    new HashMap<>());
             stage.observe(PLAN, Row::of).stream()
                     .sorted(Comparator.comparing(Row::id))
                     .forEach(this::addToPlan);
@@ -491,33 +521,40 @@ return ids;
         switch (row.kind()) {
             case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
             case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
-            case "unchecked" -> plan.unchecked().addAll(row.payment() == null ? truth.paymentsInUse() : List.of(payment(row.payment())));
-case "payment" -> addPaymentToPlan(row);
+            case "unchecked" ->
+                plan.unchecked()
+                        .addAll(row.payment() == null ? truth.paymentsInUse() : List.of(payment(row.payment())));
+            case "payment" -> addPaymentToPlan(row);
             default -> {
                 RefundState state = RefundState.of(row.state());
-plan.stored().put(row.key(), new Stored(state, row.lastEvent()));
+                plan.stored().put(row.key(), new Stored(state, row.lastEvent()));
                 if (!row.flag()) {
                     requireThatItsWorkflowKnows(row.id(), state);
                 }
                 if (state == RefundState.MANUAL_REVIEW) {
                     plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
                 } else if (!state.isClosed()) {
-                    plan.refunds()
-                            .add(new Open(row.key(), row.at(), row.reason()));
+                    plan.refunds().add(new Open(row.key(), row.at(), row.reason()));
                 }
             }
         }
     }
 
     private void addPaymentToPlan(Row row) {
-int payment = payment(row.payment());
-plan.taken().put(payment, row.id());
-if (row.at() != null) { plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state()))); }
-if (row.state() != null) { plan.unchecked().add(payment); }
-if (row.flag()) { plan.disputed().add(payment); }
-}
+        int payment = payment(row.payment());
+        plan.taken().put(payment, row.id());
+        if (row.at() != null) {
+            plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state())));
+        }
+        if (row.state() != null) {
+            plan.unchecked().add(payment);
+        }
+        if (row.flag()) {
+            plan.disputed().add(payment);
+        }
+    }
 
-/** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
+    /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
     private void requireThatItsWorkflowKnows(long job, RefundState state) {
         RefundStatus seen = seenByWorkflows.get(job);
         if (seen == null || seen.dueIn() != null || seen.state() != state) {

@@ -1,9 +1,7 @@
 package dev.refundfence.engine.simulator;
 
-import dev.refundfence.refund.RefundState;
-import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Desk.Case;
-import dev.refundfence.engine.simulator.Desk.Topic;
+import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Decision;
@@ -14,11 +12,11 @@ import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.simulator.Truth.Status;
 import dev.refundfence.engine.simulator.Truth.Way;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,15 +34,15 @@ final class ProgressJudge {
     private static final Duration LONGEST_WAIT_IN_DOUBT = Duration.ofDays(5);
 
     /** No bank debit takes longer. */
-private static final Duration LONGEST_DEBIT = Duration.ofDays(21);
+    private static final Duration LONGEST_DEBIT = Duration.ofDays(21);
 
-/** Whatever a refund waits for, it asks again within this time unless it is held. */
-private static final Duration LONGEST_POLL = Duration.ofDays(2);
+    /** Whatever a refund waits for, it asks again within this time unless it is held. */
+    private static final Duration LONGEST_POLL = Duration.ofDays(2);
 
-/** How soon after news the product must act. No poll is this frequent. */
-private static final Duration AT_ONCE = Duration.ofSeconds(5);
+    /** How soon after news the product must act. No poll is this frequent. */
+    private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
-/** The product judges a payout's date with a day's margin. */
+    /** The product judges a payout's date with a day's margin. */
     private static final Duration OLD = Duration.ofHours(36);
 
     private final Truth truth;
@@ -62,7 +60,7 @@ private static final Duration AT_ONCE = Duration.ofSeconds(5);
         this.violations = violations;
         this.callersListen = callersListen;
         contract = story.contract();
-knowledge = new Knowledge(truth, story);
+        knowledge = new Knowledge(truth, story);
     }
 
     /** All that has justified a person on this payment so far. */
@@ -157,8 +155,10 @@ knowledge = new Knowledge(truth, story);
             truth.doubtAllPayments(Doubt.SILENT_PROVIDER);
             truth.requests.forEach(request -> request.metSilence = true);
         }
-        if (truth.debit == BankDebit.State.SETTLING && then.isAfter(Truth.START.plus(LONGEST_DEBIT))) { truth.doubt(0, Doubt.UNCOLLECTED); }
-Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
+        if (truth.debit == BankDebit.State.SETTLING && then.isAfter(Truth.START.plus(LONGEST_DEBIT))) {
+            truth.doubt(0, Doubt.UNCOLLECTED);
+        }
+        Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WAIT);
         truth.payouts(payout ->
                         payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
                 .forEach(payout -> truth.doubt(payout.payment(), Doubt.MISSING_RESULT));
@@ -170,7 +170,9 @@ Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WA
             }
             Duration waited =
                     Duration.between(waitsWithoutCauseSince.computeIfAbsent(request, any -> truth.now), nextWork);
-            if (waited.compareTo(longestWait()) > 0 && !violations.excuseIf(waited.compareTo(LONGEST_WAIT_IN_DOUBT) <= 0 && !isPlain(request), Excuse.SLOW_ROUNDS)) {
+            if (waited.compareTo(longestWait()) > 0
+                    && !violations.excuseIf(
+                            waited.compareTo(LONGEST_WAIT_IN_DOUBT) <= 0 && !isPlain(request), Excuse.SLOW_ROUNDS)) {
                 violations.add(
                         "P4 a refund waits without a cause "
                                 + (request.sends == 0 ? "for its send" : "for its booking"),
@@ -183,9 +185,11 @@ Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(LONGEST_WA
         return payout.status == Status.PENDING || (story.isAt(Brand.ADYEN) && !payout.statusIsTold);
     }
 
-    private Duration longestWait() { return LONGEST_WAIT.plus(contract.lookup().visibilityDelay()); }
+    private Duration longestWait() {
+        return LONGEST_WAIT.plus(contract.lookup().visibilityDelay());
+    }
 
-private boolean isPlain(Request request) {
+    private boolean isPlain(Request request) {
         Set<Doubt> doubts = doubts(request.payment());
         doubts.remove(Doubt.DISPUTE);
         return doubts.isEmpty() && !(story.isArchetype() && truth.hasFault());
@@ -207,13 +211,14 @@ private boolean isPlain(Request request) {
             return truth.sentFor(request).stream()
                     .noneMatch(payout -> payout.status == Status.PAID && payout.statusIsTold);
         }
-        
+
         // Without keys, one refund of a payment is under way at a time.
         boolean waitsForItsTurn = contract.looksUpByDifference()
                 && truth.requestsOf(payment).stream()
                         .anyMatch(other -> other != request
                                 && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
-        return truth.paused || (payment == 0 && !truth.debitEndIsTold)
+        return truth.paused
+                || (payment == 0 && !truth.debitEndIsTold)
                 || request.awaitsApproval()
                 || truth.mayLookDisputed(payment)
                 || waitsForItsTurn;
@@ -221,82 +226,111 @@ private boolean isPlain(Request request) {
 
     /** Whenever the workers have done all that is due. */
     void idle(Plan plan) {
-if (!plan.unchecked().isEmpty() && plan.lookUps().isEmpty() && plan.cases().isEmpty()) {
-violations.add("P3 a report is unchecked, and has neither a look-up nor a case", "payments " + plan.unchecked());
-}
-for (Open open : plan.refunds()) {
-Request request = truth.request(open.key());
-if (isDueWithin(open.dueAt(), AT_ONCE) || !plan.isIn(request, RefundState.READY)) { continue; }
-if (hasEndedByWebhook(request)) {
-requireLookUp(request, open, plan);
-} else if (sleepsWithoutCause(request, open, plan) && !violations.excuse(knowledge.excuse(request.payment(), plan))) {
-violations.add("P4 a refund sleeps although its cause is gone: " + open.waitsFor(), request.key + " until " + open.dueAt());
-}
-}
-}
+        if (!plan.unchecked().isEmpty()
+                && plan.lookUps().isEmpty()
+                && plan.cases().isEmpty()) {
+            violations.add(
+                    "P3 a report is unchecked, and has neither a look-up nor a case", "payments " + plan.unchecked());
+        }
+        for (Open open : plan.refunds()) {
+            Request request = truth.request(open.key());
+            if (isDueWithin(open.dueAt(), AT_ONCE) || !plan.isIn(request, RefundState.READY)) {
+                continue;
+            }
+            if (hasEndedByWebhook(request)) {
+                requireLookUp(request, open, plan);
+            } else if (sleepsWithoutCause(request, open, plan)
+                    && !violations.excuse(knowledge.excuse(request.payment(), plan))) {
+                violations.add(
+                        "P4 a refund sleeps although its cause is gone: " + open.waitsFor(),
+                        request.key + " until " + open.dueAt());
+            }
+        }
+    }
 
-private boolean isDueWithin(Instant dueAt, Duration time) { return dueAt != null && !dueAt.isAfter(truth.now.plus(time)); }
+    private boolean isDueWithin(Instant dueAt, Duration time) {
+        return dueAt != null && !dueAt.isAfter(truth.now.plus(time));
+    }
 
-/** A failure ends a refund only if no other send of it can have paid, and another amount ends none. */
-private boolean hasEndedByWebhook(Request request) {
-return truth.hasPayout(request.payment(), own -> own.way == Way.SENT && own.request == request && own.webhookHasArrived && own.revivals == 0 && own.cents == request.cents
-&& (own.status == Status.PAID || (own.status == Status.FAILED && own.refusal == null && request.sends == 1 && !request.wasUnanswered)));
-}
+    /** A failure ends a refund only if no other send of it can have paid, and another amount ends none. */
+    private boolean hasEndedByWebhook(Request request) {
+        return truth.hasPayout(
+                request.payment(),
+                own -> own.way == Way.SENT
+                        && own.request == request
+                        && own.webhookHasArrived
+                        && own.revivals == 0
+                        && own.cents == request.cents
+                        && (own.status == Status.PAID
+                                || (own.status == Status.FAILED
+                                        && own.refusal == null
+                                        && request.sends == 1
+                                        && !request.wasUnanswered)));
+    }
 
-private void requireLookUp(Request request, Open open, Plan plan) {
-Excuse excuse = knowledge.excuse(request.payment(), plan);
-Instant allowedAt = request.lookedUpAt.plus(contract.timeLimits().polling().getFirst());
-// The unchecked report is this webhook, so it excuses nothing.
-if (plan.lookUps().stream().noneMatch(lookUp -> isDueWithin(lookUp.dueAt(), AT_ONCE))
-&& !violations.excuseIf(open.dueAt() != null && !open.dueAt().isAfter(allowedAt), Excuse.JUST_LOOKED_UP)
-&& !violations.excuseIf(truth.wasSilent, Excuse.SILENT_PROVIDER)
-&& !violations.excuseIf(excuse != Excuse.REPORT_UNCHECKED, excuse)) {
-violations.add("P4 a refund sleeps after the webhook of its end", request.key + " until " + open.dueAt());
-}
-}
+    private void requireLookUp(Request request, Open open, Plan plan) {
+        Excuse excuse = knowledge.excuse(request.payment(), plan);
+        Instant allowedAt =
+                request.lookedUpAt.plus(contract.timeLimits().polling().getFirst());
+        // The unchecked report is this webhook, so it excuses nothing.
+        if (plan.lookUps().stream().noneMatch(lookUp -> isDueWithin(lookUp.dueAt(), AT_ONCE))
+                && !violations.excuseIf(open.dueAt() != null && !open.dueAt().isAfter(allowedAt), Excuse.JUST_LOOKED_UP)
+                && !violations.excuseIf(truth.wasSilent, Excuse.SILENT_PROVIDER)
+                && !violations.excuseIf(excuse != Excuse.REPORT_UNCHECKED, excuse)) {
+            violations.add("P4 a refund sleeps after the webhook of its end", request.key + " until " + open.dueAt());
+        }
+    }
 
-private boolean sleepsWithoutCause(Request request, Open open, Plan plan) {
-List<Request> others = truth.requests(other -> other != request && other.payment() == request.payment());
-return switch (open.waitsFor()) {
-case "held_approval" -> !request.awaitsApproval();
-case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
-case "not_captured" -> truth.debitEndIsTold && request.sends == 0 && !truth.wasSilent;
-case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
-case "other_money_unconfirmed" -> request.sends == 0 && !hasCauseToWait(request) && others.stream().noneMatch(other -> other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
-case "held_webhook_gap" -> !truth.hasGap;
-default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
-};
-}
+    private boolean sleepsWithoutCause(Request request, Open open, Plan plan) {
+        List<Request> others = truth.requests(other -> other != request && other.payment() == request.payment());
+        return switch (open.waitsFor()) {
+            case "held_approval" -> !request.awaitsApproval();
+            case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
+            case "not_captured" -> truth.debitEndIsTold && request.sends == 0 && !truth.wasSilent;
+            case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
+            case "other_money_unconfirmed" ->
+                request.sends == 0
+                        && !hasCauseToWait(request)
+                        && others.stream()
+                                .noneMatch(other ->
+                                        other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
+            case "held_webhook_gap" -> !truth.hasGap;
+            default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
+        };
+    }
 
-/** Judges a cancel that was not carried out, and returns whether it should have been. */
-boolean isWronglyRefusedCancel(Request request, Plan plan) {
-if (request.sends == 0 && plan.isOpen(request) && !truth.hasPayout(request.payment(), payout -> payout.request == request)
-&& !violations.excuse(knowledge.excuse(request.payment(), plan))
-&& !violations.excuseIf(request.hasProposal, Excuse.OPERATORS_AT_WORK)
-&& !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
-violations.add("P6 a refund that was never sent cannot be cancelled", request.key); return true; } return false;
-}
+    /** Judges a cancel that was not carried out, and returns whether it should have been. */
+    boolean isWronglyRefusedCancel(Request request, Plan plan) {
+        if (request.sends == 0
+                && plan.isOpen(request)
+                && !truth.hasPayout(request.payment(), payout -> payout.request == request)
+                && !violations.excuse(knowledge.excuse(request.payment(), plan))
+                && !violations.excuseIf(request.hasProposal, Excuse.OPERATORS_AT_WORK)
+                && !violations.excuseIf(truth.hasDoubt(request.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+            violations.add("P6 a refund that was never sent cannot be cancelled", request.key);
+            return true;
+        }
+        return false;
+    }
 
-/** When all work has ended, before the last file. A webhook that only names our refund must have led to its look-up. */
-void beforeFile(Plan plan) {
-for (Payout own : truth.payouts(payout -> payout.way == Way.SENT && payout.webhookHasArrived && !payout.statusIsTold)) {
-if (!violations.excuse(knowledge.excuse(own.payment(), plan))) {
-violations.add("P4 a webhook is never followed up", own.id);
-}
-}
-}
+    /** When all work has ended, before the last file. A webhook that only names our refund must have led to its look-up. */
+    void beforeFile(Plan plan) {
+        for (Payout own :
+                truth.payouts(payout -> payout.way == Way.SENT && payout.webhookHasArrived && !payout.statusIsTold)) {
+            if (!violations.excuse(knowledge.excuse(own.payment(), plan))) {
+                violations.add("P4 a webhook is never followed up", own.id);
+            }
+        }
+    }
 
-/** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
+    /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
     boolean isUpToDate(int payment, Plan plan) {
         return !story.isArchetype()
                 && !contract.looksUpByDifference()
                 && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
                 && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
-                
                 && plan.cases().stream().noneMatch(open -> open.payment() == payment);
     }
-
-    
 
     void afterFileWithoutNews(List<Integer> upToDate, List<Case> cases) {
         cases.stream()
@@ -304,12 +338,12 @@ violations.add("P4 a webhook is never followed up", own.id);
                 .forEach(open -> violations.add(
                         "P1 a file that tells nothing new opens a case: " + open.reason(),
                         "payment " + open.payment()));
-        
     }
 
     /** The product has refused a decision until somebody asks for a look-up. */
     void lookUpIsDemanded(Request request) {
-        if (!violations.excuseIf(request.metSilence, Excuse.SILENT_PROVIDER) && !violations.excuseIf(truth.failedOverAt != null, Excuse.LOST_COMMITS)) {
+        if (!violations.excuseIf(request.metSilence, Excuse.SILENT_PROVIDER)
+                && !violations.excuseIf(truth.failedOverAt != null, Excuse.LOST_COMMITS)) {
             violations.add("P2 people must ask for a look-up that the product could make", request.key);
         }
     }
@@ -332,7 +366,9 @@ violations.add("P4 a webhook is never followed up", own.id);
             long refunds = truth.requestsOf(payment).stream()
                     .filter(request -> request.acceptedAt > 0)
                     .count();
-            if (made.size() > Math.max(1, refunds) && !violations.excuseIf(story.isArchetype(), Excuse.BARE_CONTRACT) && !violations.excuseIf(!hasOneSimpleDoubt(payment), Excuse.SEVERAL_DOUBTS)) {
+            if (made.size() > Math.max(1, refunds)
+                    && !violations.excuseIf(story.isArchetype(), Excuse.BARE_CONTRACT)
+                    && !violations.excuseIf(!hasOneSimpleDoubt(payment), Excuse.SEVERAL_DOUBTS)) {
                 violations.add(
                         "P2 one doubt costs several decisions: "
                                 + doubts(payment).iterator().next().word(),

@@ -53,7 +53,7 @@ final class Provider {
      *
      * @param isOvertaken whether the call's webhooks arrive before its reply
      */
-record Call(List<Shown> shown, boolean isLost, boolean isOvertaken) {}
+    record Call(List<Shown> shown, boolean isLost, boolean isOvertaken) {}
 
     enum Form {
         WHOLE,
@@ -92,7 +92,7 @@ record Call(List<Shown> shown, boolean isLost, boolean isOvertaken) {}
     private final Set<String> nextSend = new HashSet<>();
     private final List<Shown> shownInCall = new ArrayList<>();
     private boolean callIsLost;
-private boolean isOvertaken;
+    private boolean isOvertaken;
     private String webhookMode = "prompt";
     private int webhooks;
 
@@ -138,10 +138,12 @@ private boolean isOvertaken;
         }
         Reply reply = execute(request, reference, cents, faults);
         if (faults.contains("overtaken")) {
-isOvertaken = true;
-truth.sentFor(request).stream().filter(own -> own.status == Status.PENDING).forEach(this::complete);
-}
-if (faults.contains("reply_lost")) {
+            isOvertaken = true;
+            truth.sentFor(request).stream()
+                    .filter(own -> own.status == Status.PENDING)
+                    .forEach(this::complete);
+        }
+        if (faults.contains("reply_lost")) {
             return noReply(request, "  The reply is lost.");
         }
         shownInCall.addAll(impliedBy(reply, request.payment()));
@@ -183,7 +185,7 @@ if (faults.contains("reply_lost")) {
         }
         Refusal refusal = refusal(request.payment(), cents, faults);
         request.refusal = refusal == null ? request.refusal : refusal;
-boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DECLINED && !story.isAt(MOLLIE));
+        boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DECLINED && !story.isAt(MOLLIE));
         if (refusal != null && !isPlainRefusal) {
             truth.doubt(request.payment(), Doubt.ODD_ANSWER);
         }
@@ -287,11 +289,15 @@ boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DEC
         return refunded(payment);
     }
 
-    BankDebit.State debit(int payment) { return truth.debit(payment); }
+    BankDebit.State debit(int payment) {
+        return truth.debit(payment);
+    }
 
-boolean losesWebhooks() { return webhookMode.equals("lost"); }
+    boolean losesWebhooks() {
+        return webhookMode.equals("lost");
+    }
 
-long captured(int payment) {
+    long captured(int payment) {
         return truth.captured[payment];
     }
 
@@ -319,8 +325,8 @@ long captured(int payment) {
 
     Call endCall() {
         Call call = new Call(List.copyOf(shownInCall), callIsLost, isOvertaken || webhookMode.equals("early"));
-isOvertaken = false;
-shownInCall.clear();
+        isOvertaken = false;
+        shownInCall.clear();
         callIsLost = false;
         return call;
     }
@@ -367,7 +373,7 @@ shownInCall.clear();
         boolean before = truth.silent;
         truth.silent = move.how().equals("silent") && !story.isAt(ADYEN);
         truth.wasSilent |= truth.silent;
-return truth.silent != before && truth.fault("From now on look-ups are " + move.how() + ".");
+        return truth.silent != before && truth.fault("From now on look-ups are " + move.how() + ".");
     }
 
     boolean switchWebhooks(Move move) {
@@ -403,7 +409,7 @@ return truth.silent != before && truth.fault("From now on look-ups are " + move.
         if (payout == null || story.isAt(TAPPAY)) {
             return false;
         }
-        
+
         truth.hasReturn = true;
         payout.cameBack = payout.status == Status.PAID;
         payout.reversed = payout.cameBack && move.how().equals("reversed");
@@ -416,23 +422,27 @@ return truth.silent != before && truth.fault("From now on look-ups are " + move.
     }
 
     /** Somebody cancels our pending refund in Mollie's dashboard. No webhook says so. */
-boolean vanish(Move move) {
-Payout payout = move.pick(truth.live(own -> own.way == Way.SENT && own.status == Status.PENDING));
-if (payout == null || !story.isAt(MOLLIE)) { return false; }
-payout.hasVanished = true;
-payout.status = Status.FAILED;
-payout.statusIsTold = false;
-payout.webhookHasArrived = false;
-truth.doubt(payout.payment(), Doubt.MISSING_RESULT);
-return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets it.");
-}
+    boolean vanish(Move move) {
+        Payout payout = move.pick(truth.live(own -> own.way == Way.SENT && own.status == Status.PENDING));
+        if (payout == null || !story.isAt(MOLLIE)) {
+            return false;
+        }
+        payout.hasVanished = true;
+        payout.status = Status.FAILED;
+        payout.statusIsTold = false;
+        payout.webhookHasArrived = false;
+        truth.doubt(payout.payment(), Doubt.MISSING_RESULT);
+        return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets it.");
+    }
 
-/** The provider pays a refund that it has shown as failed. */
+    /** The provider pays a refund that it has shown as failed. */
     boolean takeFailureBack(Move move) {
         Payout failed = move.pick(truth.payouts(payout -> payout.isRefund()
                 && payout.status == Status.FAILED
                 && payout.refusal == null
-                && !payout.reversed && !payout.hasVanished && payout.revivals == 0
+                && !payout.reversed
+                && !payout.hasVanished
+                && payout.revivals == 0
                 && refunded(payout.payment()) + payout.cents <= captured(payout.payment())
                 && (payout.request == null || truth.sentFor(payout.request).isEmpty())));
         if (failed == null || story.isArchetype() || isPaidAgain(failed)) {
@@ -562,9 +572,9 @@ return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets
         }
         payout.status = status;
         payout.statusIsTold = false;
-payout.webhookHasArrived = false;
-payout.wasEverPaid |= status == Status.PAID;
-payout.changedAt = truth.lines.size();
+        payout.webhookHasArrived = false;
+        payout.wasEverPaid |= status == Status.PAID;
+        payout.changedAt = truth.lines.size();
         truth.say(line);
         if (payout.way == Way.SENT) {
             judge.paid(payout.request);

@@ -261,7 +261,7 @@ final class Registrar {
     void catchUp() {
         if (truth.mistake != null && !correct()) {
             truth.booksAreMisled = true;
-violations.excuse(Excuse.WRONG_REGISTRATION_STAYS);
+            violations.excuse(Excuse.WRONG_REGISTRATION_STAYS);
             return;
         }
         for (int payment : truth.paymentsInUse()) {

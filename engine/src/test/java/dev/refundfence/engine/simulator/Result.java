@@ -15,16 +15,23 @@ import java.util.stream.Collectors;
  * @param outcome the sends, the events and the balances, in one line
  * @param doubts those that have justified a review or a case
  */
-record Result(Story story, List<Violation> violations, List<String> lines, String outcome, List<Decided> decisions, Set<Excuse> excuses, Set<Doubt> doubts) {
+record Result(
+        Story story,
+        List<Violation> violations,
+        List<String> lines,
+        String outcome,
+        List<Decided> decisions,
+        Set<Excuse> excuses,
+        Set<Doubt> doubts) {
 
     /** A decision by people, with the product's reason for asking them and the doubts that the payment really had. */
     record Decided(Desk.Verb verb, String reason, Set<Doubt> doubts) {}
 
     boolean hasVerdict() {
-return !violations.isEmpty() || excuses.stream().noneMatch(Excuse::leavesNoVerdict);
-}
+        return !violations.isEmpty() || excuses.stream().noneMatch(Excuse::leavesNoVerdict);
+    }
 
-List<String> symptoms() {
+    List<String> symptoms() {
         return violations.stream().map(Violation::symptom).toList();
     }
 
@@ -35,7 +42,8 @@ List<String> symptoms() {
                 story.toString(),
                 outcome,
                 decisions.stream().map(Decided::verb).toList().toString(),
-                symptoms().toString(), excuses.stream().sorted().toList().toString());
+                symptoms().toString(),
+                excuses.stream().sorted().toList().toString());
     }
 
     static String stackTrace(Exception e) {

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.simulator;
 
-import java.util.function.Predicate;
-import java.util.Locale;
 import dev.refundfence.engine.simulator.Truth.Doubt;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,8 +7,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -37,7 +37,7 @@ final class Search {
                 });
         printSpeed(count, started);
         printCounts(played);
-printExcuses(played.stream().map(Played::result).toList());
+        printExcuses(played.stream().map(Played::result).toList());
         String log = System.getProperty("simulator.log");
         if (log != null) {
             Files.write(
@@ -83,23 +83,29 @@ printExcuses(played.stream().map(Played::result).toList());
     }
 
     private static void printExcuses(List<Result> results) {
-String row = "%-24s %7s  %s%n";
-System.out.printf(row, "excuse", "stories", "why");
-for (Excuse excuse : Excuse.values()) {
-System.out.printf(row, excuse.name().toLowerCase(Locale.ROOT), count(results, result -> result.excuses().contains(excuse)), (excuse.leavesNoVerdict() ? "NO VERDICT: " : "") + excuse.why);
-}
-System.out.printf(row, "doubt", "stories", "why a person was asked");
-for (Doubt doubt : Doubt.values()) {
-System.out.printf(row, doubt.word(), count(results, result -> result.doubts().contains(doubt)), doubt.why);
-}
-System.out.printf("%d of %d stories have no verdict%n", count(results, result -> !result.hasVerdict()), results.size());
-}
+        String row = "%-24s %7s  %s%n";
+        System.out.printf(row, "excuse", "stories", "why");
+        for (Excuse excuse : Excuse.values()) {
+            System.out.printf(
+                    row,
+                    excuse.name().toLowerCase(Locale.ROOT),
+                    count(results, result -> result.excuses().contains(excuse)),
+                    (excuse.leavesNoVerdict() ? "NO VERDICT: " : "") + excuse.why);
+        }
+        System.out.printf(row, "doubt", "stories", "why a person was asked");
+        for (Doubt doubt : Doubt.values()) {
+            System.out.printf(
+                    row, doubt.word(), count(results, result -> result.doubts().contains(doubt)), doubt.why);
+        }
+        System.out.printf(
+                "%d of %d stories have no verdict%n", count(results, result -> !result.hasVerdict()), results.size());
+    }
 
-private static long count(List<Result> results, Predicate<Result> which) {
-return results.stream().filter(which).count();
-}
+    private static long count(List<Result> results, Predicate<Result> which) {
+        return results.stream().filter(which).count();
+    }
 
-private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
+    private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
         Played first = stories.stream()
                 .min(Comparator.comparing(each -> each.result().story().moves().size()))
                 .orElseThrow();

@@ -23,10 +23,10 @@ final class Shop {
     private final Product product;
     private final MoneyJudge judge;
     private final Registrar registrar;
-private final ProgressJudge progress;
+    private final ProgressJudge progress;
 
     Shop(Truth truth, Product product, Registrar registrar, MoneyJudge judge, ProgressJudge progress) {
-this.progress = progress;
+        this.progress = progress;
         this.registrar = registrar;
         this.truth = truth;
         this.product = product;
@@ -196,7 +196,7 @@ this.progress = progress;
         if (answer == Acceptance.ACCEPTED) {
             request.heard = wasPaid ? request.heard : Heard.ACCEPTED;
             request.acceptedAt = truth.lines.size();
-judge.accepted(request, product.plan());
+            judge.accepted(request, product.plan());
             return true;
         }
         request.heard = wasPaid ? request.heard : Heard.REFUSED;
@@ -206,8 +206,10 @@ judge.accepted(request, product.plan());
                         + truth.gone(payment, old -> old.oldKey != null && old.request == null)
                 > judge.knownCapture(payment);
         truth.say("  It is refused" + (answer == Acceptance.OVER_DAILY_LIMIT ? " for the daily limit." : "."));
-        if (answer != Acceptance.OVER_DAILY_LIMIT && !request.wasTooLarge) { judge.refused(request, product.plan()); }
-if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
+        if (answer != Acceptance.OVER_DAILY_LIMIT && !request.wasTooLarge) {
+            judge.refused(request, product.plan());
+        }
+        if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
             request.wasTooLarge = true;
             judge.tooLarge(request);
         }
@@ -240,9 +242,10 @@ if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
                 && truth.failedOverAt != null
                 && truth.now.isBefore(truth.failedOverAt.plus(SURELY_IN_DOUBT))) {
             request.cancelIsRemembered = true;
-            return truth.say("The shop cancels " + request.key + ", and hears that this is in progress."); }
-// The move counts if it has broken an invariant, so that the story's text has it.
-return progress.isWronglyRefusedCancel(request, product.plan());
+            return truth.say("The shop cancels " + request.key + ", and hears that this is in progress.");
+        }
+        // The move counts if it has broken an invariant, so that the story's text has it.
+        return progress.isWronglyRefusedCancel(request, product.plan());
     }
 
     /** Receives the events that are waiting. It is done only when somebody needs to know, because it is slow. */
@@ -259,7 +262,9 @@ return progress.isWronglyRefusedCancel(request, product.plan());
                 if (event.heard() == Heard.SUCCEEDED) {
                     judge.reportedAsPaid(request);
                 }
-if (event.heard() == Heard.FAILED) { judge.reportedAsFailed(request); }
+                if (event.heard() == Heard.FAILED) {
+                    judge.reportedAsFailed(request);
+                }
             }
         }
     }

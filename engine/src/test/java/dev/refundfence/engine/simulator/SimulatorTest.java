@@ -49,16 +49,16 @@ class SimulatorTest {
     }
 
     @Test
-void a_refund_that_vanishes_reaches_operators_before_it_is_pending_too_long() {
-try (Simulator simulator = new Simulator(Product::new)) {
-Result result = simulator.play(Story.parse("mollie,next_send:pending,ask:30,vanish"));
+    void a_refund_that_vanishes_reaches_operators_before_it_is_pending_too_long() {
+        try (Simulator simulator = new Simulator(Product::new)) {
+            Result result = simulator.play(Story.parse("mollie,next_send:pending,ask:30,vanish"));
 
-assertThat(result.violations()).isEmpty();
-assertThat(result.decisions()).extracting(Result.Decided::reason).containsExactly("no_resend_guarantee");
-}
-}
+            assertThat(result.violations()).isEmpty();
+            assertThat(result.decisions()).extracting(Result.Decided::reason).containsExactly("no_resend_guarantee");
+        }
+    }
 
-@Test
+    @Test
     void random_stories_break_no_invariant() throws IOException {
         assertThat(Search.run(0, 100)).isEmpty();
     }

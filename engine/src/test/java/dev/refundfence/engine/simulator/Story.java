@@ -49,9 +49,11 @@ record Story(String provider, List<Move> moves) {
     }
 
     /** Whether a look-up confirms or refutes any report of a refund. */
-boolean looksUpAnyRefund() { return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE); }
+    boolean looksUpAnyRefund() {
+        return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
+    }
 
-/** Every provider here takes partial refunds. */
+    /** Every provider here takes partial refunds. */
     ProviderContract contract() {
         if (!isArchetype()) {
             ProviderContract shipped = ContractsPage.SHIPPED.get(brand().word());

@@ -85,9 +85,16 @@ final class StripeApi implements Api {
 
     private Response intent(Provider provider, int payment) {
         if (provider.debit(payment) != BankDebit.State.ARRIVED) {
-return Response.ok("{\"id\":\"%s\",\"status\":\"%s\",\"amount\":%d,\"amount_received\":0,\"currency\":\"eur\"}".formatted(paymentIds(payment).getFirst(), provider.debit(payment) == BankDebit.State.SETTLING ? "processing" : "requires_payment_method", Truth.CAPTURED));
-}
-long released = provider.released(payment);
+            return Response.ok(
+                    "{\"id\":\"%s\",\"status\":\"%s\",\"amount\":%d,\"amount_received\":0,\"currency\":\"eur\"}"
+                            .formatted(
+                                    paymentIds(payment).getFirst(),
+                                    provider.debit(payment) == BankDebit.State.SETTLING
+                                            ? "processing"
+                                            : "requires_payment_method",
+                                    Truth.CAPTURED));
+        }
+        long released = provider.released(payment);
         return Response.ok("""
                 {"id":"%s","amount_received":%2$d,"currency":"eur",\
                 "latest_charge":{"amount":%3$d,"amount_captured":%2$d,"amount_refunded":%4$d,"disputed":%5$s}}\
@@ -123,15 +130,18 @@ long released = provider.released(payment);
         };
         String body = "{\"id\":\"evt_%d\",\"created\":%d,%s}"
                 .formatted(webhook.number(), webhook.at().getEpochSecond(), content);
-return signed(body, forged);
-}
+        return signed(body, forged);
+    }
 
-@Override
-public Message debitWebhook(boolean hasArrived) {
-return signed("{\"id\":\"evt_debit\",\"type\":\"payment_intent.%s\",\"data\":{\"object\":{\"id\":\"pi_1\"}}}".formatted(hasArrived ? "succeeded" : "payment_failed"), false);
-}
+    @Override
+    public Message debitWebhook(boolean hasArrived) {
+        return signed(
+                "{\"id\":\"evt_debit\",\"type\":\"payment_intent.%s\",\"data\":{\"object\":{\"id\":\"pi_1\"}}}"
+                        .formatted(hasArrived ? "succeeded" : "payment_failed"),
+                false);
+    }
 
-private static Message signed(String body, boolean forged) {
+    private static Message signed(String body, boolean forged) {
         // The adapter checks the signature's time against the real clock.
         long time = Util.getTimeNow();
         try {

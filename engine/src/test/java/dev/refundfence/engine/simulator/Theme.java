@@ -33,14 +33,17 @@ enum Theme {
     LOST_COMMITS(2, "ask? replica_stops", "dashboard dispute return cancel ask failover"),
     OPEN_IN_FAILOVER(1, "pause ask replica_stops cancel? failover cancel? resume wait", "decide"),
     OVERTAKEN(1, "webhooks:early? next_send:overtaken? next_send? ask", "ask return"),
-CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel"),
-FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
-OPERATORS_REFUND(1, "next_send:declined? next_send? operator_asks approve_request", "return ask"),
-PAID_TWICE(2, "next_send? ask return? dashboard dashboard?", "dashboard take_back dispute end_dispute transfer_anyway"),
-VANISHING(5, "next_send:pending ask approve_request wait? vanish", "wait ask"),
-SETTLING(3, "debit stall? ask wait?", "end_debit"),
-PENDING(1, "next_send:pending ask wait?", "vanish complete return"),
-TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
+    CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel"),
+    FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
+    OPERATORS_REFUND(1, "next_send:declined? next_send? operator_asks approve_request", "return ask"),
+    PAID_TWICE(
+            2,
+            "next_send? ask return? dashboard dashboard?",
+            "dashboard take_back dispute end_dispute transfer_anyway"),
+    VANISHING(5, "next_send:pending ask approve_request wait? vanish", "wait ask"),
+    SETTLING(3, "debit stall? ask wait?", "end_debit"),
+    PENDING(1, "next_send:pending ask wait?", "vanish complete return"),
+    TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboard other_payment"),
     // A shop with a past
     MOVES_IN(4, "old_refund old_refund? webhooks? declare carry?", "ask replay declare return complete"),
     DECLARES_LATE(3, "old_refund declare? pause? ask? replay? old_refund?", "declare resume ask"),
@@ -48,7 +51,7 @@ TWO_PAYMENTS(1, "dashboard ask other_payment next_send ask dashboard?", "dashboa
     BOTH_SYSTEMS(2, "pause? stall? next_send? ask old_refund:same_key_unreported? old_refund:same_key?", "declare"),
     TWO_PASTS(1, "old_refund declare? other_payment old_refund? declare:other_payment", "declare ask other_payment"),
     ODD_HISTORY(2, "ask_in_own_history? old_refund? old_transfer", "replay ask declare"),
-PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
+    PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
     MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
     LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover");
 
@@ -78,14 +81,14 @@ PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_firs
     }
 
     private boolean isPossibleAt(String provider) {
-return switch (this) {
-case VANISHING -> provider.equals("mollie");
-case SETTLING -> provider.equals("mollie") || provider.equals("stripe");
-default -> true;
-};
-}
+        return switch (this) {
+            case VANISHING -> provider.equals("mollie");
+            case SETTLING -> provider.equals("mollie") || provider.equals("stripe");
+            default -> true;
+        };
+    }
 
-private boolean hasPast() {
+    private boolean hasPast() {
         return compareTo(MOVES_IN) >= 0;
     }
 

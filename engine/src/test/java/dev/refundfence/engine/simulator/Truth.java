@@ -70,11 +70,11 @@ final class Truth {
     boolean currencyMisstated;
 
     /** Where the first payment's own money is, and whether a webhook has said that it is no longer on its way. */
-BankDebit.State debit = BankDebit.State.ARRIVED;
+    BankDebit.State debit = BankDebit.State.ARRIVED;
 
-boolean debitEndIsTold = true;
+    boolean debitEndIsTold = true;
 
-boolean paused;
+    boolean paused;
 
     /** Whether a pause or the shop's mark has ever stopped sends. */
     boolean wasHeldUp;
@@ -82,7 +82,7 @@ boolean paused;
     /** Whether the provider answers no look-up. */
     boolean silent;
 
-boolean wasSilent;
+    boolean wasSilent;
 
     boolean workerIsStalled;
 
@@ -98,22 +98,24 @@ boolean wasSilent;
 
     /** What a careful engineer could not settle with all that the product can know. Only a doubt justifies asking a person. */
     enum Doubt {
-OTHER_MONEY("a dashboard refund, a transfer or an operator's refund may have paid the same debt"),
-DISPUTE("the customer's bank has taken money back, or may"),
-UNANSWERED_SEND("a send got no answer, and neither a look-up nor a resend can tell what became of it"),
-MISSING_RESULT("the provider has not reported a refund's end within its time limit"),
-ODD_ANSWER("the provider has paid another amount, or refused for a cause that a person must remove"),
-UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
-UNCOLLECTED("the payment's own money has failed, or has not arrived for weeks"),
-SILENT_PROVIDER("the provider has answered no look-up"),
-FALSE_INPUT("a caller or an operator has said something untrue"),
-FALSE_LINE("a settlement file has said something untrue"),
-OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
-LOST_COMMITS("a failover has lost commits");
+        OTHER_MONEY("a dashboard refund, a transfer or an operator's refund may have paid the same debt"),
+        DISPUTE("the customer's bank has taken money back, or may"),
+        UNANSWERED_SEND("a send got no answer, and neither a look-up nor a resend can tell what became of it"),
+        MISSING_RESULT("the provider has not reported a refund's end within its time limit"),
+        ODD_ANSWER("the provider has paid another amount, or refused for a cause that a person must remove"),
+        UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
+        UNCOLLECTED("the payment's own money has failed, or has not arrived for weeks"),
+        SILENT_PROVIDER("the provider has answered no look-up"),
+        FALSE_INPUT("a caller or an operator has said something untrue"),
+        FALSE_LINE("a settlement file has said something untrue"),
+        OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
+        LOST_COMMITS("a failover has lost commits");
 
-final String why;
+        final String why;
 
-Doubt(String why) { this.why = why; }
+        Doubt(String why) {
+            this.why = why;
+        }
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -190,10 +192,10 @@ Doubt(String why) { this.why = why; }
         boolean didNotFit;
 
         /** Why the provider last refused one of its sends; null if it never did. */
-Provider.Refusal refusal;
+        Provider.Refusal refusal;
 
-/** The payouts that operators could see when they said that it is owed beside other money. */
-final Set<Payout> owedBeside = new HashSet<>();
+        /** The payouts that operators could see when they said that it is owed beside other money. */
+        final Set<Payout> owedBeside = new HashSet<>();
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
@@ -204,8 +206,8 @@ final Set<Payout> owedBeside = new HashSet<>();
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
 
-/** Whether a decision about it waits for its second operator, or did until that was rejected. */
-boolean hasProposal;
+        /** Whether a decision about it waits for its second operator, or did until that was rejected. */
+        boolean hasProposal;
 
         /** Whether the caller cancelled it after a failover, when the product could only remember that. */
         boolean cancelIsRemembered;
@@ -215,8 +217,8 @@ boolean hasProposal;
 
         int sendFaults;
 
-/** When a worker last finished a step for it that sent nothing. */
-Instant lookedUpAt = Instant.EPOCH;
+        /** When a worker last finished a step for it that sent nothing. */
+        Instant lookedUpAt = Instant.EPOCH;
 
         /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
         boolean wasUnanswered;
@@ -241,9 +243,11 @@ Instant lookedUpAt = Instant.EPOCH;
             return debt / DEBTS_PER_PAYMENT;
         }
 
-        boolean everEndedUnpaid() { return events.stream().anyMatch(event -> event != Heard.SUCCEEDED); }
+        boolean everEndedUnpaid() {
+            return events.stream().anyMatch(event -> event != Heard.SUCCEEDED);
+        }
 
-boolean awaitsApproval() {
+        boolean awaitsApproval() {
             return acceptedAt > 0 && !approved && needsApproval;
         }
     }
@@ -279,11 +283,11 @@ boolean awaitsApproval() {
 
         boolean reversed;
 
-/** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
-boolean hasVanished;
+        /** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
+        boolean hasVanished;
 
-/** For a dispute: whether it was ever lost. */
-boolean wasEverPaid;
+        /** For a dispute: whether it was ever lost. */
+        boolean wasEverPaid;
 
         /** Why Adyen refused it after receiving it; else null. */
         Provider.Refusal refusal;
@@ -303,14 +307,14 @@ boolean wasEverPaid;
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
 
-/** Whether a webhook, even one that only names it, has arrived since it got its present status. */
-boolean webhookHasArrived;
+        /** Whether a webhook, even one that only names it, has arrived since it got its present status. */
+        boolean webhookHasArrived;
 
-/** The line of the story at which it got its present status. */
-int changedAt;
+        /** The line of the story at which it got its present status. */
+        int changedAt;
 
-/** Whether the product knew of it when operators accepted that its payment has paid too much. */
-boolean wasInAcceptedCase;
+        /** Whether the product knew of it when operators accepted that its payment has paid too much. */
+        boolean wasInAcceptedCase;
 
         /** The key under which the shop's old system has made it; null if that has not. */
         String oldKey;
@@ -349,16 +353,20 @@ boolean wasInAcceptedCase;
         }
 
         /** Whether the product may believe that this money has left. */
-boolean mayCount() { return way != Way.RELEASE && !failureIsTold(); }
+        boolean mayCount() {
+            return way != Way.RELEASE && !failureIsTold();
+        }
 
-boolean failureIsTold() {
+        boolean failureIsTold() {
             return status == Status.FAILED && statusIsTold;
         }
     }
 
-    BankDebit.State debit(int ofPayment) { return ofPayment == 0 ? debit : BankDebit.State.ARRIVED; }
+    BankDebit.State debit(int ofPayment) {
+        return ofPayment == 0 ? debit : BankDebit.State.ARRIVED;
+    }
 
-boolean hasFault() {
+    boolean hasFault() {
         return hasTrouble || hasReturn;
     }
 
@@ -467,7 +475,9 @@ boolean hasFault() {
 
     boolean requestsFitBesideOutsideMoney(int ofPayment) {
         return asked(ofPayment, request -> !request.isHistory && request.acceptedAt > 0)
-                        + payoutsOf(ofPayment, other -> other.way != Way.SENT && other.mayCount()).stream().mapToLong(other -> other.cents).sum()
+                        + payoutsOf(ofPayment, other -> other.way != Way.SENT && other.mayCount()).stream()
+                                .mapToLong(other -> other.cents)
+                                .sum()
                 <= captured[ofPayment];
     }
 
@@ -490,16 +500,23 @@ boolean hasFault() {
         return doubts.get(ofPayment);
     }
 
-    boolean hasDoubt(int ofPayment, Doubt... anyOf) { return Stream.of(anyOf).anyMatch(doubts(ofPayment)::contains); }
+    boolean hasDoubt(int ofPayment, Doubt... anyOf) {
+        return Stream.of(anyOf).anyMatch(doubts(ofPayment)::contains);
+    }
 
-boolean hasPayout(int ofPayment, Predicate<Payout> which) { return !payoutsOf(ofPayment, which).isEmpty(); }
+    boolean hasPayout(int ofPayment, Predicate<Payout> which) {
+        return !payoutsOf(ofPayment, which).isEmpty();
+    }
 
-/** Whether the shop's mark is set, or the payment has a dispute whose end the product has not been shown. */
-boolean mayLookDisputed(int ofPayment) {
-return marked.contains(ofPayment) || hasPayout(ofPayment, payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold));
-}
+    /** Whether the shop's mark is set, or the payment has a dispute whose end the product has not been shown. */
+    boolean mayLookDisputed(int ofPayment) {
+        return marked.contains(ofPayment)
+                || hasPayout(
+                        ofPayment,
+                        payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold));
+    }
 
-/** Adds a line to the story. Returns true, so that a move can end with it. */
+    /** Adds a line to the story. Returns true, so that a move can end with it. */
     boolean say(String line) {
         return lines.add(line);
     }

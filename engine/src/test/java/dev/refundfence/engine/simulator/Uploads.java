@@ -83,7 +83,8 @@ record Uploads(Truth truth, Story story, Desk desk) {
     boolean uploadTrueFile() {
         List<Line> lines = new ArrayList<>();
         List<Payout> settled = truth.payouts(payout -> payout.status != Status.PENDING
-                && payout.refusal == null && !payout.hasVanished
+                && payout.refusal == null
+                && !payout.hasVanished
                 && (payout.isRefund() || (payout.way == Way.DISPUTE && payout.isLive() && !story.isAt(Brand.TAPPAY))));
         if (settled.isEmpty()) {
             return false;

@@ -1,10 +1,10 @@
 package dev.refundfence.engine.simulator;
 
-import java.util.EnumSet;
-import java.util.Set;
 import dev.refundfence.engine.simulator.Truth.Doubt;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** What the judges have found in one story. */
 final class Violations {
@@ -20,8 +20,8 @@ final class Violations {
     private final Truth truth;
     private final List<Violation> found = new ArrayList<>();
     private final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
-private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
-private List<String> linesUntilEnd;
+    private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    private List<String> linesUntilEnd;
 
     Violations(Truth truth) {
         this.truth = truth;
@@ -45,7 +45,7 @@ private List<String> linesUntilEnd;
 
     /** Ends a story that the truth cannot follow any further. */
     void endWithoutVerdict(Excuse why) {
-excuse(why);
+        excuse(why);
         if (!endTheStory()) {
             linesUntilEnd = List.copyOf(truth.lines);
         }
@@ -63,18 +63,28 @@ excuse(why);
         return endTheStory() ? linesUntilEnd : truth.lines;
     }
 
-/** Counts the excuse, and returns whether there is one. Call it only where an invariant would otherwise be broken. */
-boolean excuse(Excuse excuse) {
-if (excuse != null && !endTheStory()) { excuses.add(excuse); }
-return excuse != null;
-}
+    /** Counts the excuse, and returns whether there is one. Call it only where an invariant would otherwise be broken. */
+    boolean excuse(Excuse excuse) {
+        if (excuse != null && !endTheStory()) {
+            excuses.add(excuse);
+        }
+        return excuse != null;
+    }
 
-boolean excuseIf(boolean applies, Excuse excuse) { return applies && excuse(excuse); }
+    boolean excuseIf(boolean applies, Excuse excuse) {
+        return applies && excuse(excuse);
+    }
 
-/** Counts a doubt that has justified a review or a case. */
-void explainBy(Doubt doubt) { doubts.add(doubt); }
+    /** Counts a doubt that has justified a review or a case. */
+    void explainBy(Doubt doubt) {
+        doubts.add(doubt);
+    }
 
-Set<Excuse> excuses() { return Set.copyOf(excuses); }
+    Set<Excuse> excuses() {
+        return Set.copyOf(excuses);
+    }
 
-Set<Doubt> doubts() { return Set.copyOf(doubts); }
+    Set<Doubt> doubts() {
+        return Set.copyOf(doubts);
+    }
 }

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.simulator;
 
-import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Product.LookUp;
 import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Provider.Call;
 import dev.refundfence.engine.simulator.Provider.Webhook;
+import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.simulator.Truth.Way;
 import java.time.Duration;
@@ -30,8 +30,8 @@ final class Workers implements Product.Wire {
         /** Plays moves until the stalled worker is woken, or the story ends. */
         void playWhileStalled();
 
-/** All that is due is done. */
-void workersAreIdle(Plan plan);
+        /** All that is due is done. */
+        void workersAreIdle(Plan plan);
 
         /** The shop passes on a dispute that the provider does not report. */
         void shopReports(Provider.Shown dispute);
@@ -124,9 +124,13 @@ void workersAreIdle(Plan plan);
         }
     }
 
-    private void deliverPrompt() { while (!provider.prompt.isEmpty()) { deliver(provider.prompt.removeFirst()); } }
+    private void deliverPrompt() {
+        while (!provider.prompt.isEmpty()) {
+            deliver(provider.prompt.removeFirst());
+        }
+    }
 
-/** Returns false if nothing is due. */
+    /** Returns false if nothing is due. */
     private boolean step() {
         try {
             return stepUnlessKilled();
@@ -150,8 +154,12 @@ void workersAreIdle(Plan plan);
             return false;
         }
         Request request = truth.request(refund.get().key());
-int sends = request.sends;
-if (!product.work(request, this::reached)) { turnedAway.add(refund.get()); } else if (sends > 0 && request.sends == sends) { request.lookedUpAt = truth.now; }
+        int sends = request.sends;
+        if (!product.work(request, this::reached)) {
+            turnedAway.add(refund.get());
+        } else if (sends > 0 && request.sends == sends) {
+            request.lookedUpAt = truth.now;
+        }
         return true;
     }
 
@@ -245,8 +253,10 @@ if (!product.work(request, this::reached)) { turnedAway.add(refund.get()); } els
         }
         network.requireWorking();
         delivered.add(webhook);
-Payout payout = webhook.about().payout();
-payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL && webhook.about().status() == payout.status && webhook.about().revivals() == payout.revivals;
+        Payout payout = webhook.about().payout();
+        payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
+                && webhook.about().status() == payout.status
+                && webhook.about().revivals() == payout.revivals;
         if (webhook.form() == Provider.Form.WHOLE) {
             provider.received(webhook.about());
         }
@@ -324,8 +334,11 @@ payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL && webhook.abo
             sent.wasUnanswered = true;
             sent.sendFaults++;
         }
-        if (call.isOvertaken() && !provider.prompt.isEmpty()) { truth.say("  The webhooks overtake the reply."); deliverPrompt(); }
-reached("in_call");
+        if (call.isOvertaken() && !provider.prompt.isEmpty()) {
+            truth.say("  The webhooks overtake the reply.");
+            deliverPrompt();
+        }
+        reached("in_call");
         if (!call.isLost()) {
             call.shown().forEach(provider::received);
         }
