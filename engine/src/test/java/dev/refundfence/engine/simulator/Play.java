@@ -1,6 +1,7 @@
 package dev.refundfence.engine.simulator;
 
 import dev.refundfence.engine.simulator.Desk.Case;
+import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Doubt;
 import dev.refundfence.engine.simulator.Truth.Way;
@@ -35,6 +36,8 @@ final class Play implements Workers.Surroundings {
     private final Violations violations = new Violations(truth);
     private final MoneyJudge money;
     private final ProgressJudge progress;
+    private final InboxJudge inbox;
+    private final DebtJudge debts;
     private final Provider provider;
     private final Workers workers;
     private final Product product;
@@ -46,6 +49,7 @@ final class Play implements Workers.Surroundings {
     private final CaseClosers closers;
     private final Uploads uploads;
     private final Pauses pauses;
+    private final BankDebit debit;
     private final Failover failover;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
@@ -54,6 +58,8 @@ final class Play implements Workers.Surroundings {
         this.moves = moves;
         money = new MoneyJudge(truth, story, violations, this::callersListen);
         progress = new ProgressJudge(truth, story, violations, this::callersListen);
+        inbox = new InboxJudge(truth, story, violations, progress);
+        debts = new DebtJudge(truth, story, violations);
         provider = new Provider(truth, story, money);
         workers = new Workers(
                 truth,
@@ -66,9 +72,10 @@ final class Play implements Workers.Surroundings {
         product = workers.product;
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
+        debit = new BankDebit(truth, story, provider, product);
         uploads = new Uploads(truth, story, desk);
         registrar = new Registrar(truth, story, provider, product, violations);
-        shop = new Shop(truth, product, registrar, money);
+        shop = new Shop(truth, product, registrar, money, progress);
         changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
@@ -85,7 +92,14 @@ final class Play implements Workers.Surroundings {
             violations.addLast("an exception: " + e.getClass().getSimpleName(), Result.stackTrace(e));
         }
         callersListen();
-        return new Result(story.with(played), violations.all(), violations.lines(), outcome(), decisions());
+        return new Result(
+                story.with(played),
+                violations.all(),
+                violations.lines(),
+                outcome(),
+                decisions(),
+                violations.excuses(),
+                violations.doubts());
     }
 
     private void playWhile(BooleanSupplier goOn) {
@@ -97,7 +111,7 @@ final class Play implements Workers.Surroundings {
             // Added first, because the moves of a worker's stall are played inside this one.
             played.add(move);
             Instant before = truth.now;
-            if (!failover.allows(move) || !make(move)) {
+            if (!failover.allows(move) || !debit.allows(move) || !make(move)) {
                 played.removeLast();
             } else if (goOn.getAsBoolean() && (!truth.now.equals(before) || !provider.prompt.isEmpty())) {
                 workers.startAfresh();
@@ -127,6 +141,9 @@ final class Play implements Workers.Surroundings {
             case END_DISPUTE -> provider.endDispute(move);
             case REOPEN -> provider.reopenDispute(move);
             case PARTIAL_CAPTURE -> provider.captureAPart();
+            case VANISH -> provider.vanish(move);
+            case DEBIT -> debit.begin();
+            case END_DEBIT -> debit.end(move.how().equals("arrives"));
             case WEBHOOKS -> provider.switchWebhooks(move);
             case DELIVER -> workers.deliverLate(move);
             case STALL -> workers.planStall(move);
@@ -153,6 +170,8 @@ final class Play implements Workers.Surroundings {
             case OLD_REFUND -> changeOver.refundByOldSystem(move);
             case DECLARE -> changeOver.declare(move);
             case REPLAY -> changeOver.replay(move);
+            case OLD_TRANSFER -> changeOver.declareTransfer(move);
+            case ASK_IN_OWN_HISTORY -> changeOver.askInOwnHistory(move);
             case CARRY -> registrar.carry(move);
             case FIRST_PARCEL -> registrar.captureFirstParcel();
             case CAPTURE_MORE -> registrar.captureTheRest(move);
@@ -165,6 +184,14 @@ final class Play implements Workers.Surroundings {
     @Override
     public void playWhileStalled() {
         playWhile(() -> truth.workerIsStalled);
+    }
+
+    @Override
+    public void workersAreIdle(Plan plan) {
+        money.idle(plan);
+        debts.idle(plan);
+        progress.idle(plan);
+        inbox.idle(plan);
     }
 
     @Override
@@ -200,9 +227,12 @@ final class Play implements Workers.Surroundings {
     private void end() {
         workers.calmDown();
         failover.failOver();
+        shop.listen();
+        debts.requireInInbox(workers.plan(), desk::inbox);
         truth.say("The faults stop.");
         registrar.catchUp();
         provider.calmDown();
+        debit.end(true);
         workers.work();
         shop.clearMarks();
         pauses.resume();
@@ -210,6 +240,7 @@ final class Play implements Workers.Surroundings {
         failover.coverGap();
         settle();
         if (truth.booksAreMisled) {
+            debts.atRest(workers.plan(), desk::inbox);
             product.audit().forEach(money::miscounted);
             return;
         }
@@ -218,6 +249,8 @@ final class Play implements Workers.Surroundings {
             shop.repeatRefused();
             settle();
         }
+        debts.requireInInbox(workers.plan(), desk::inbox);
+        progress.beforeFile(workers.plan());
         money.beforeFile(product::books, cases());
         closeCases();
         uploadLastFile();
@@ -230,6 +263,8 @@ final class Play implements Workers.Surroundings {
             product.audit().forEach(money::miscounted);
             money.afterClosing(product::books, cases());
         }
+        debts.atRest(workers.plan(), desk::inbox);
+        debts.atEnd(workers.plan(), product::announcedOutsideMoney);
         progress.atEnd();
     }
 
@@ -237,6 +272,7 @@ final class Play implements Workers.Surroundings {
         List<Integer> upToDate = truth.paymentsInUse().stream()
                 .filter(payment -> progress.isUpToDate(payment, workers.plan()))
                 .toList();
+        upToDate.forEach(money::upToDate);
         if (!violations.endTheStory() && uploads.uploadTrueFile()) {
             settle();
             closeDisputes();

@@ -37,7 +37,7 @@ class SimulatorTest {
         }
     }
 
-    /** The judges allow a person on any disputed payment, so they would not notice. */
+    /** The judges allow a person while a report cannot be checked, so they would not notice. */
     @Test
     void a_dispute_that_was_won_before_the_registration_needs_nobody() {
         try (Simulator simulator = new Simulator(Product::new)) {
@@ -45,6 +45,16 @@ class SimulatorTest {
 
             assertThat(result.decisions()).isEmpty();
             assertThat(result.outcome()).startsWith("r1 sends=1 [SUCCEEDED]");
+        }
+    }
+
+    @Test
+    void a_refund_that_vanishes_reaches_operators_before_it_is_pending_too_long() {
+        try (Simulator simulator = new Simulator(Product::new)) {
+            Result result = simulator.play(Story.parse("mollie,next_send:pending,ask:30,vanish"));
+
+            assertThat(result.violations()).isEmpty();
+            assertThat(result.decisions()).extracting(Result.Decided::reason).containsExactly("no_resend_guarantee");
         }
     }
 

@@ -60,7 +60,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
         if (line == null) {
             return false;
         }
-        truth.doubtAllPayments(Doubt.FALSE_INPUT);
+        truth.doubtAllPayments(Doubt.FALSE_LINE);
         desk.upload(List.of(line));
         return truth.fault("An operator uploads a misleading line: %s of %s on payment %d is %s%s."
                 .formatted(
@@ -84,6 +84,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
         List<Line> lines = new ArrayList<>();
         List<Payout> settled = truth.payouts(payout -> payout.status != Status.PENDING
                 && payout.refusal == null
+                && !payout.hasVanished
                 && (payout.isRefund() || (payout.way == Way.DISPUTE && payout.isLive() && !story.isAt(Brand.TAPPAY))));
         if (settled.isEmpty()) {
             return false;

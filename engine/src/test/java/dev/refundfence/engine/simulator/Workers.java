@@ -5,6 +5,7 @@ import dev.refundfence.engine.simulator.Product.Open;
 import dev.refundfence.engine.simulator.Product.Plan;
 import dev.refundfence.engine.simulator.Provider.Call;
 import dev.refundfence.engine.simulator.Provider.Webhook;
+import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.simulator.Truth.Way;
 import java.time.Duration;
@@ -28,6 +29,9 @@ final class Workers implements Product.Wire {
     interface Surroundings {
         /** Plays moves until the stalled worker is woken, or the story ends. */
         void playWhileStalled();
+
+        /** All that is due is done. */
+        void workersAreIdle(Plan plan);
 
         /** The shop passes on a dispute that the provider does not report. */
         void shopReports(Provider.Shown dispute);
@@ -108,17 +112,21 @@ final class Workers implements Product.Wire {
     /** Delivers the prompt webhooks and does all that is due, until nothing is. */
     void work() {
         for (int steps = 0; !violations.endTheStory(); steps++) {
-            while (!provider.prompt.isEmpty()) {
-                deliver(provider.prompt.removeFirst());
-            }
+            deliverPrompt();
             if (!step()) {
                 noteApprovals();
-                progress.listed(plan().cases());
+                surroundings.workersAreIdle(plan());
                 return;
             }
             if (steps == MOST_STEPS_AT_ONCE) {
                 progress.neverRests();
             }
+        }
+    }
+
+    private void deliverPrompt() {
+        while (!provider.prompt.isEmpty()) {
+            deliver(provider.prompt.removeFirst());
         }
     }
 
@@ -145,8 +153,12 @@ final class Workers implements Product.Wire {
         if (refund.isEmpty()) {
             return false;
         }
-        if (!product.work(truth.request(refund.get().key()), this::reached)) {
+        Request request = truth.request(refund.get().key());
+        int sends = request.sends;
+        if (!product.work(request, this::reached)) {
             turnedAway.add(refund.get());
+        } else if (sends > 0 && request.sends == sends) {
+            request.lookedUpAt = truth.now;
         }
         return true;
     }
@@ -241,6 +253,10 @@ final class Workers implements Product.Wire {
         }
         network.requireWorking();
         delivered.add(webhook);
+        Payout payout = webhook.about().payout();
+        payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
+                && webhook.about().status() == payout.status
+                && webhook.about().revivals() == payout.revivals;
         if (webhook.form() == Provider.Form.WHOLE) {
             provider.received(webhook.about());
         }
@@ -317,6 +333,10 @@ final class Workers implements Product.Wire {
         if (sent != null && ("in_call".equals(stallAt) || "in_call".equals(crashAt))) {
             sent.wasUnanswered = true;
             sent.sendFaults++;
+        }
+        if (call.isOvertaken() && !provider.prompt.isEmpty()) {
+            truth.say("  The webhooks overtake the reply.");
+            deliverPrompt();
         }
         reached("in_call");
         if (!call.isLost()) {
