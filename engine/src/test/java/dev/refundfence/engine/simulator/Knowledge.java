@@ -17,9 +17,7 @@ record Knowledge(Truth truth, Story story) {
             return Excuse.WORKER_HAS_LEASE;
         }
 
-        if (truth.mistake != null
-                || truth.hasDoubt(payment, Doubt.FALSE_INPUT)
-                || (truth.hasDoubt(payment, Doubt.FALSE_LINE) && !story.looksUpAnyRefund())) {
+        if (truth.mistake != null || truth.hasDoubt(payment, Doubt.FALSE_INPUT)) {
             return Excuse.FALSE_INPUT;
         }
         if (truth.failedOverAt != null) {

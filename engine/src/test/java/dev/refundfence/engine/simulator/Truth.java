@@ -106,8 +106,8 @@ final class Truth {
         UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
         UNCOLLECTED("the payment's own money has failed, or has not arrived for weeks"),
         SILENT_PROVIDER("the provider has answered no look-up"),
-        FALSE_INPUT("a caller or an operator has said something untrue"),
-        FALSE_LINE("a settlement file has said something untrue"),
+        FALSE_INPUT("a caller, an operator or a file has said something untrue"),
+        FALSE_LINE("a settlement file has a false line that can be refuted"),
         OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
         LOST_COMMITS("a failover has lost commits");
 

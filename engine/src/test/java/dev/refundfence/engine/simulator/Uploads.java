@@ -60,7 +60,10 @@ record Uploads(Truth truth, Story story, Desk desk) {
         if (line == null) {
             return false;
         }
-        truth.doubtAllPayments(Doubt.FALSE_LINE);
+        // Without a look-up, a line about real money can leave a trace. An invented refund ends with its dismissal.
+        boolean isInvented = move.how().equals("invented");
+        boolean canBeRefuted = story.looksUpAnyRefund() || (isInvented && story.isAt(Brand.ADYEN));
+        truth.doubtAllPayments(canBeRefuted ? Doubt.FALSE_LINE : Doubt.FALSE_INPUT);
         desk.upload(List.of(line));
         return truth.fault("An operator uploads a misleading line: %s of %s on payment %d is %s%s."
                 .formatted(
