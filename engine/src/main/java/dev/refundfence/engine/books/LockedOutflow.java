@@ -493,6 +493,10 @@ public final class LockedOutflow {
         if (payment == null || !changed) {
             return;
         }
+        // The payout of an open refund is in no sum of the balance, but is in the provider's total.
+        if (isNewlyReversed()) {
+            payment.note(PaymentListener.Change.PAID_OUT);
+        }
         Long pays = row.getJobId();
         if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
             payment.applyRefundChange(() -> payment.books(pays).with(outflow()));

@@ -60,11 +60,19 @@ public final class EvidenceApplier {
         scheduleReconcile(refund, "new evidence may change the outcome");
     }
 
+    /** Operators must not go on reading "pending too long" about a refund that its provider no longer knows. */
+    public static void onPendingRefundNotFound(LockedRefund refund, String providerRefundId) {
+        if (refund.row.getReviewReason() == ReviewReason.PENDING_TOO_LONG
+                && providerRefundId.equals(refund.row.getProviderRefundId())) {
+            scheduleReconcile(refund, "the provider did not find the pending refund");
+        }
+    }
+
     /**
      * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
      * look-up ends with the same problem.
      */
-    static void scheduleReconcile(LockedRefund refund, String why) {
+    private static void scheduleReconcile(LockedRefund refund, String why) {
         makeLookUpDue(refund);
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.row.setPendingReason(why);

@@ -338,7 +338,15 @@ public final class OutflowLookUps {
                                 outflow.row().getProvider(),
                                 outflow.row().getId()));
             }
-            return EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
+            boolean changed = EvidenceApplier.saveOutflow(sql, null, outflow, "failed");
+            Long refundId = outflow.outflow().paysRefundId();
+            if (outcomeIfNotShown instanceof ProviderOutcome.NotFound
+                    && outflow.outflow().isPending()
+                    && refundId != null) {
+                EvidenceApplier.onPendingRefundNotFound(
+                        LockedRefund.lock(sql, refundId), outflow.outflow().reference());
+            }
+            return changed;
         });
     }
 

@@ -185,6 +185,10 @@ public record RefundFacts(
                         .equals(sends.getFirst());
     }
 
+    boolean isLatestCallNotFound() {
+        return !calls.isEmpty() && calls.getLast().isLookUpWithOutcome(OutcomeKind.NOT_FOUND);
+    }
+
     public boolean hasDeclinedSend() {
         return begunSends().anyMatch(Call::isDeclined);
     }

@@ -132,8 +132,11 @@ public final class RefundPolicy {
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());
         // A refund goes to review if it is pending for too long, but not while it waits for a top-up of the merchant's
-        // balance, because operators are already shown those refunds.
-        if (!pending.awaitsFunds() && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
+        // balance, because operators are already shown those refunds. Nor does it while look-ups are confirming
+        // that it has vanished.
+        if (!pending.awaitsFunds()
+                && !facts.isLatestCallNotFound()
+                && hasExpired(contract.timeLimits().pendingFor(), facts.timeLimitsStart())) {
             return new ManualReview(ReviewReason.PENDING_TOO_LONG, why);
         }
         Duration age = Duration.between(facts.timeLimitsStart().orElse(now), now);
