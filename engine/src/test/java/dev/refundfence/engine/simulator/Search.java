@@ -33,7 +33,11 @@ final class Search {
                     if (seed > from && (seed - from) % 1_000 == 0) {
                         printSpeed(seed - from, started);
                     }
-                    return new Played(seed, simulator.play(seed));
+                    Result result = simulator.play(seed);
+                    if (!result.violations().isEmpty()) {
+                        System.out.println(seed + " " + result.symptoms() + " " + result.story());
+                    }
+                    return new Played(seed, result);
                 });
         printSpeed(count, started);
         printCounts(played);
