@@ -1,5 +1,6 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.engine.books.CaseUpgrade;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -87,7 +88,7 @@ public final class DatabaseStartup {
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
             Schema.migrate(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
             try (HikariDataSource pool = Databases.pool(owner, "migration", 1)) {
-                Cases.restateAfterUpgrade(new Transactions(pool));
+                CaseUpgrade.restateAll(new Transactions(pool));
             }
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);

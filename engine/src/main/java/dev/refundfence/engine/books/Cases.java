@@ -104,37 +104,7 @@ public final class Cases {
         });
     }
 
-    /**
-     * Restates the stored cases by this version's rules, which may group or digest the same facts differently. A case keeps its age,
-     * and stays accepted if all that it replaces were. Idempotent; one transaction for each payment with a case.
-     */
-    public static void restateAfterUpgrade(Transactions transactions) {
-        transactions
-                .read(sql -> sql.selectDistinct(CASES.CALLER, CASES.PAYMENT_ID)
-                        .from(CASES)
-                        .fetch())
-                .forEach(payment -> transactions.writeHousekeeping(
-                        sql -> restate(LockedPayment.lockExisting(sql, payment.value1(), payment.value2()))));
-    }
 
-    private static List<CasesRecord> restate(LockedPayment payment) {
-        List<CasesRecord> before = findAll(payment.sql, payment.row);
-        replaceStoredCases(payment.sql, payment.row, payment.allBooks().cases());
-        List<CasesRecord> after = findAll(payment.sql, payment.row);
-        List<CasesRecord> gone =
-                before.stream().filter(old -> !after.contains(old)).toList();
-        for (CasesRecord restated : after) {
-            List<CasesRecord> replaced = gone.stream()
-                    .filter(old -> old.getReason() == restated.getReason()
-                            && Objects.equals(old.getJobId(), restated.getJobId()))
-                    .toList();
-            if (!before.contains(restated) && !replaced.isEmpty()) {
-                restated.delete();
-                restated.setAccepted(replaced.stream().allMatch(CasesRecord::getAccepted));
-                restated.setOpenedAt(replaced.getFirst().getOpenedAt());
-                restated.insert();
-            }
-        }
-        return after;
-    }
+
+
 }

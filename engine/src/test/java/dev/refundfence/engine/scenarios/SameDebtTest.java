@@ -1,5 +1,6 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.books.CaseUpgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -416,7 +417,7 @@ class SameDebtTest extends ReadablePayment {
                         + " SELECT caller, payment_id, job_id, reason, amount_minor, 'older', opened_at, " + second
                         + " FROM cases" + ofPayment);
 
-        Cases.restateAfterUpgrade(store.transactions);
+        CaseUpgrade.restateAll(store.transactions);
         store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
 
         assertThat(books.cases()).hasToString(open);

@@ -373,6 +373,7 @@ public final class RefundPolicy {
                         Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
             case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
+case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
@@ -390,7 +391,12 @@ public final class RefundPolicy {
                 && countStopsAfterTimeLimit(wait) == 1;
     }
 
-    private long countStopsAfterTimeLimit(Wait wait) {
+    /** For the backoff after a mishap of ours. Forty reads that found a debit still on its way are not forty failures. */
+private int countFailedTries() {
+ return (int) facts.unsentCallsOfCurrentWait().stream().filter(call -> !Wait.isAboutPayment(call.stopReason())).count();
+}
+
+private long countStopsAfterTimeLimit(Wait wait) {
         Instant limit = now.plus(timeUntilReview(wait));
         return facts.unsentCallsOfCurrentWait().stream()
                 .filter(call -> !call.claimedAt().isBefore(limit))
@@ -529,7 +535,7 @@ public final class RefundPolicy {
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
-        int repeats = facts.unsentCallsOfCurrentWait().size() - 1;
+        int repeats = countFailedTries() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }

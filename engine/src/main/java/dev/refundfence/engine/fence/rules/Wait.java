@@ -26,9 +26,9 @@ public record Wait(StopReason cause, Instant since) {
             return hasOpenSend ? null : before;
         }
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
-        // A send begins only once the payment is captured, so its 429 starts a wait of its own.
+        // A send begins only once its payment allows that, so its 429 starts a wait of its own.
         boolean hasSendBegun = call.kind() == NextAction.SEND && call.calledAt() != null;
-        return before == null || (before.cause == StopReason.NOT_CAPTURED && hasSendBegun)
+        return before == null || (isAboutPayment(before.cause) && hasSendBegun)
                 ? new Wait(cause, call.claimedAt())
                 : before.afterCall(cause, call.claimedAt());
     }
@@ -42,7 +42,15 @@ public record Wait(StopReason cause, Instant since) {
         return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
     }
 
-    private static int priority(StopReason cause) {
+    /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
+static boolean isAboutPayment(@Nullable StopReason cause) {
+ return switch (cause) {
+  case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, OTHER_REFUND_PENDING -> true;
+  case null, default -> false;
+ };
+}
+
+private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
             // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier

@@ -290,7 +290,8 @@ enum PolicyRow {
             a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
             a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | total | 2159900 | reschedule send 100.0s
             a debit after 20 days  | stopped 0 not_captured, stopped 1728000 not_captured | not_captured | usual | 1728000 | reschedule send 72000.0s
-            an error at the deadline | stopped 0 not_captured, send 2160000 not_sent | not_sent | total | 2160000 | reschedule send 2.0s
+            an error at the deadline | stopped 0 not_captured, claim-send 2160000    | not_sent | total | 2160000 | reschedule send 2.0s
+            a send begins a new wait | stopped 0 not_captured, send 2160000 not_sent | not_sent | total | 2160000 | reschedule send 1.0s
             an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
@@ -301,7 +302,7 @@ enum PolicyRow {
             25 days | stopped 0 not_captured | not_captured | total | 2160000 | review not_captured
             unpaid at first sight | stopped 0 capture_ended | capture_ended | usual | 1 | review not_captured
             a send is open | stopped 0 not_captured, send 9 unknown, stopped 99 capture_ended | capture_ended | blind | 99 | review not_captured
-            an outage does not restart them | stopped 0 not_captured, send 200000 not_sent, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
+            an outage does not restart them | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
             """),
     NOT_SENT_CAPTURE_ENDED(
             "NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
@@ -374,7 +375,7 @@ enum PolicyRow {
             failed before: not at once                  | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found                                                                                  | not_found | usual | 122         | reschedule send 1.0s
             later each time                             | claim-send 0, look-up 60 not_found, claim-send 61, look-up 121 not_found, claim-send 122, look-up 182 not_found, send 183 not_sent, look-up 243 not_found | not_found | usual | 244         | reschedule send 4.0s
             just within the limit                       | claim-send 0, look-up 60 not_found, claim-send 7000, look-up 7060 not_found                                                                               | not_found | usual | 7199.999999 | reschedule send 1.0s
-            a wait for a capture has its own limit      | stopped 0 not_captured, claim-send 7250, look-up 7300 not_found | not_found | usual | 7301 | reschedule send 1.0s
+            a wait for a capture has its own limit      | stopped 0 not_captured, claim-send 7250, look-up 7300 not_found | not_found | usual | 7301 | reschedule send 0.0s
             """),
     NOTHING_SENT_TOO_LONG(
             "NotFound, or no look-up exists",
