@@ -29,8 +29,7 @@ record RefundSummary(RefundStatus status, String where, String when, String next
                 Labels.failureReason(refund.failureCode()));
         String cause = view.cause();
         // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
-        // another
-        // way. Only the status takes that into account, so such a refund shows the status's next step instead.
+        // another way. Only the status takes that into account, so such a refund shows the status's next step.
         boolean hasAdvice = cause != null && !(view.needsFollowUp() && view.isUnpaid());
         String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a

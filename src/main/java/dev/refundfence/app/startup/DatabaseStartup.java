@@ -1,12 +1,11 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.engine.books.CaseUpgrade;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartRefusedException;
-import dev.refundfence.engine.books.Cases;
+import dev.refundfence.engine.books.CaseUpgrade;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -52,7 +51,7 @@ public final class DatabaseStartup {
             if (!checks.isUserDeniedDeletingReplies()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run ./refunds migrate");
-                Schema.migrate(login, null, List.of());
+                migrateSchemaAndCases(login, null, List.of());
             } else if (checks.hasExtraGrants()) {
                 LOG.warn(
                         "the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
@@ -86,12 +85,18 @@ public final class DatabaseStartup {
         try {
             // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
-            Schema.migrate(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
+            migrateSchemaAndCases(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
+
+        } catch (RuntimeException e) {
+            throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
+        }
+    }
+
+    private static void migrateSchemaAndCases(DatabaseLogin owner, @Nullable String user, List<String> hosts) {
+        if (Schema.migrate(owner, user, hosts)) {
             try (HikariDataSource pool = Databases.pool(owner, "migration", 1)) {
                 CaseUpgrade.restateAll(new Transactions(pool));
             }
-        } catch (RuntimeException e) {
-            throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
         }
     }
 

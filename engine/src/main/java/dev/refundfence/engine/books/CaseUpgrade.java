@@ -1,13 +1,15 @@
 package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
-import dev.refundfence.engine.schema.tables.records.CasesRecord;
-import java.util.Objects;
-import java.util.List;
+
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import java.util.List;
+import java.util.Objects;
+
 /** The part of a migration that SQL cannot do, because only the rules can derive a payment's cases. */
 public final class CaseUpgrade {
-private CaseUpgrade() {}
+    private CaseUpgrade() {}
 
     /**
      * Restates the stored cases by this version's rules, which may group or digest the same facts differently. A case keeps its age,

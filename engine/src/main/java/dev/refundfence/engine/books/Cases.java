@@ -12,7 +12,6 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jooq.DSLContext;
 import org.slf4j.Logger;
@@ -103,8 +102,4 @@ public final class Cases {
                             payment.getPaymentId()));
         });
     }
-
-
-
-
 }

@@ -448,7 +448,7 @@ public final class LockedPayment {
     private void beforeCommit() {
         flush();
         if (Disputes.isDisputed(row) != asLocked.disputed()) {
-            note(Change.RECORDS);
+            note(Change.DISPUTED);
         }
         // Every open refund reserves its amount.
         if (!changes.isEmpty() && row.getReservedMinor() > 0) {

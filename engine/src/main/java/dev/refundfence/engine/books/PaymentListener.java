@@ -11,6 +11,8 @@ public interface PaymentListener {
     enum Change {
         /** The payment's refunds, outflows or disputes. */
         RECORDS,
+        /** The payment has become disputed, or is so no longer. */
+        DISPUTED,
         /** The sum that has gone back to the customer, which a send compares with the provider's total. */
         PAID_OUT,
         /** The provider has said that the customer's money has arrived, or will not. */

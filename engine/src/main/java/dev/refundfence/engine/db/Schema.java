@@ -36,8 +36,9 @@ public final class Schema {
      * @param applicationUser gets privileges table by table. If null or the migrating user, nothing is granted and the
      *     append-only tables are unprotected
      * @param hosts the hosts of the application user's accounts, as in {@code 'user'@'host'}
+     * @return whether an existing schema has got a new major version
      */
-    public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
+    public static boolean migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
         List<String> locations = new ArrayList<>(List.of(MIGRATIONS, PROCEDURES));
         FluentConfiguration flyway = flyway(migrating);
         if (applicationUser != null && !applicationUser.equals(migrating.user())) {
@@ -50,12 +51,14 @@ public final class Schema {
         Flyway loaded = loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)));
         MigrationInfoService migrations = loaded.info();
         MigrationInfo current = migrations.current();
-        if (current != null
+        boolean isMajorUpgrade = current != null
                 && current.getState() == MigrationState.SUCCESS
-                && Stream.of(migrations.pending()).anyMatch(next -> !hasSameMajorVersion(next, current))) {
+                && Stream.of(migrations.pending()).anyMatch(next -> !hasSameMajorVersion(next, current));
+        if (isMajorUpgrade) {
             requireStoppedInstances(migrating);
         }
         loaded.migrate();
+        return isMajorUpgrade;
     }
 
     private static void requireStoppedInstances(DatabaseLogin login) {

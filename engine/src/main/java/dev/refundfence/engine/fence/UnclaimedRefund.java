@@ -32,9 +32,9 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.REOPENED);
     }
 
-    /** Ends a review whose cause is gone. The call that was stopped is due at once, and must pass every check again. */
-    void resumeStoppedCall() {
-        makeDue(refund.row.getNextAction(), TransitionCause.REOPENED, reason);
+    /** Ends a review whose cause is gone. The next call is due at once, and must pass every check again. */
+    void resume(NextAction next) {
+        makeDue(next, TransitionCause.REOPENED, reason);
     }
 
     void markReturned() {

@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentListener;
@@ -152,16 +153,25 @@ public final class WakeUps implements PaymentListener {
                     refund.facts().trust().loss());
             List<RefundHistory.Claim> claims = refund.history().claims();
             StopReason stop = claims.isEmpty() ? null : claims.getLast().call().stopReason();
-            if (stop != null
-                    && mayBeOver(stop, sameDebt)
+            boolean isRefusalOver = isRefusalOver(refund.history(), review);
+            if ((isRefusalOver || (stop != null && mayBeOver(stop, sameDebt)))
                     && mayReviewBeOver(review, sameDebt)
                     && claims.stream()
                                     .filter(RefundHistory.Claim::endedInReview)
                                     .count()
                             <= MAX_REVIEWS_ENDED_UNASKED
                     && !mayBePaidAnotherWay(refund, sameDebt)) {
-                new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed").resumeStoppedCall();
+                new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed")
+                        .resume(isRefusalOver ? NextAction.SEND : refund.row.getNextAction());
             }
+        }
+
+        /** For example, the provider has refused 30.00 twice for a dispute that we heard of only later, and that dispute is now won. */
+        private boolean isRefusalOver(RefundHistory history, ReviewReason review) {
+            boolean isAnswered = review == ReviewReason.PAYMENT_DISPUTED
+                    ? changes.contains(Change.DISPUTED)
+                    : review == ReviewReason.NOT_CAPTURED && changes.contains(Change.CAPTURE);
+            return isAnswered && review == history.reviewReasonOfLastRefusal() && !history.mayCurrentKeyHavePaid();
         }
 
         private boolean mayBePaidAnotherWay(LockedRefund refund, SameDebt sameDebt) {

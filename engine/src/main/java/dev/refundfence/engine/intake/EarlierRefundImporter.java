@@ -125,8 +125,7 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         Map<String, KnownRefund> known = new HashMap<>();
         for (Outflow outflow : books.outflows()) {
-            // Operators' transfer for no refund may have paid a request here. Before any request, it is part of the
-            // past.
+            // Operators' transfer for no refund may have paid a request here. Before any request, it is history.
             boolean isTransfer = outflow.kind() == OutflowKind.TRANSFER
                     && (isDeclared(outflow)
                             || (outflow.isConfirmed()
@@ -192,8 +191,7 @@ final class EarlierRefundImporter {
         }
         long before = DifferenceRules.expectedTotal(payment.allBooks());
         long givenBackBefore = before + declaredTransfersMinor();
-        Map<Integer, KnownRefund> matches = HistoryMatching.match(
-                history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
+        Map<Integer, KnownRefund> matches = matchDeclared();
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
             String field = "earlier_refunds[" + i + "]";
@@ -242,6 +240,11 @@ final class EarlierRefundImporter {
         return false;
     }
 
+    private Map<Integer, KnownRefund> matchDeclared() {
+        return HistoryMatching.match(
+                history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
+    }
+
     private long declaredTransfersMinor() {
         PaymentBooks books = payment.allBooks();
         return books.outflows().stream()
@@ -269,25 +272,29 @@ final class EarlierRefundImporter {
         if (new OperationKey(key).equals(history.requestKey())) {
             return true;
         }
-        boolean isShownByProvider = (match != null && match.hasProviderId()) || explainsRefundedTotal();
+        boolean isShownByProvider =
+                (match != null && match.hasProviderId()) || (total != null && explainsRefundedTotal(total));
         Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
         return !isShownByProvider
                 && (refund.refundedAt() == null || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY)));
     }
 
     /** Whether the declared refunds, with those that we have sent, leave nothing of the provider's refunded total unexplained. */
-    private boolean explainsRefundedTotal() {
+    private boolean explainsRefundedTotal(RefundedTotal shown) {
+        List<String> declaredToo =
+                matchDeclared().values().stream().map(KnownRefund::reference).toList();
         PaymentBooks books = payment.allBooks();
         long sentMinor = books.outflows().stream()
                 .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed())
                 .filter(outflow -> outflow.paysRefundId() != null && !outflow.assigned() && !isDeclared(outflow))
+                .filter(outflow -> !declaredToo.contains(outflow.reference()))
                 .mapToLong(books::countedMinor)
                 .sum();
         long declaredMinor = history.declared().stream()
                 .filter(refund -> !refund.wasPaidAnotherWay())
                 .mapToLong(EarlierRefund::amountMinor)
                 .sum();
-        return total != null && sentMinor + declaredMinor >= total.minor();
+        return sentMinor + declaredMinor >= shown.minor();
     }
 
     /**

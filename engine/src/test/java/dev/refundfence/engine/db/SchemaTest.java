@@ -188,7 +188,7 @@ class SchemaTest {
 
             assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("stop all instances");
             old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");
-            Schema.migrate(owner, null, List.of());
+            assertThat(Schema.migrate(owner, null, List.of())).isTrue();
 
             assertThat(old.rows.job(operators).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
             assertThat(old.rows.job(callers).getWaitsFor()).isNull();

@@ -1,11 +1,10 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.books.CaseUpgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.Cases;
+import dev.refundfence.engine.books.CaseUpgrade;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;

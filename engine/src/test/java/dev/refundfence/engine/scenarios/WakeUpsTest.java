@@ -41,6 +41,21 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
+    void a_review_after_refusals_for_a_dispute_ends_with_that_dispute() {
+        refusal = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
+        long job = books.accept(3_000);
+        turn(job);
+        turn(job);
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
+        assertThat(state(job)).isEqualTo("manual_review");
+
+        refusal = null;
+        store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
     void a_review_stays_while_a_second_cause_of_its_kind_remains() {
         long job = inReviewBesideDashboardRefund(3_000);
         refundInDashboard();

@@ -366,6 +366,7 @@ final class MoneyJudge {
         long taken = truth.asked(request.payment(), other -> other != request && !other.heard.isUnpaid());
         if (!truth.hasFault()
                 && request.acceptedAt == 0
+                && !request.isOverDailyLimit
                 && taken + request.cents <= Truth.CAPTURED
                 && !violations.excuseIf(request.didNotFit, Excuse.STORED_REFUSAL)) {
             broken("M7 a refund that fits is refused for good", request.key + " after " + euros(taken));

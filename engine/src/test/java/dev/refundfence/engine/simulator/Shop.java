@@ -201,6 +201,7 @@ final class Shop {
         }
         request.heard = wasPaid ? request.heard : Heard.REFUSED;
         request.wasRefused = true;
+        request.isOverDailyLimit = answer == Acceptance.OVER_DAILY_LIMIT;
         request.didNotFit |= truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval())
                         + request.cents
                         + truth.gone(payment, old -> old.oldKey != null && old.request == null)

@@ -199,6 +199,8 @@ final class Truth {
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
+        /** Whether its latest refusal was for the daily limit, which is judged by itself. */
+        boolean isOverDailyLimit;
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;

@@ -77,4 +77,16 @@ class WithoutKeysHistoryTest extends OnePaymentWithoutKeys {
 
         assertIsRefused(declare(300, "old"), RefusalCode.PROVIDER_UNAVAILABLE, "is being sent");
     }
+
+    @Test
+    void a_new_key_is_not_taken_for_a_part_of_an_undeclared_refund() {
+        at("tappay", false);
+        refund("ours", 300, ofHours(3));
+        till.refundByHand(200);
+
+        RegisterAnswer answer = till.declare(
+                new EarlierRefund(30_000, null, null, "ours"), new EarlierRefund(10_000, null, null, "new"));
+
+        assertIsRefused(answer, RefusalCode.HISTORY_INVALID, "nothing shows that new was paid");
+    }
 }

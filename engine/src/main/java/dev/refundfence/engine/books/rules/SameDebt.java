@@ -190,7 +190,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
      * retry of the same, so it waits for them. If an operator requested this refund as a replacement too, it waits only for older ones.
      */
     public List<Refund> replacementsToWaitFor() {
-
         return books.refunds().stream()
                 .filter(other -> !other.state().isClosed())
                 .filter(other -> other.id() != refund.id()

@@ -373,7 +373,7 @@ public final class RefundPolicy {
                         Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
             case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
-case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
+            case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
@@ -392,11 +392,13 @@ case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
     }
 
     /** For the backoff after a mishap of ours. Forty reads that found a debit still on its way are not forty failures. */
-private int countFailedTries() {
- return (int) facts.unsentCallsOfCurrentWait().stream().filter(call -> !Wait.isAboutPayment(call.stopReason())).count();
-}
+    private int countFailedTries() {
+        return (int) facts.unsentCallsOfCurrentWait().stream()
+                .filter(call -> !Wait.isAboutPayment(call.stopReason()))
+                .count();
+    }
 
-private long countStopsAfterTimeLimit(Wait wait) {
+    private long countStopsAfterTimeLimit(Wait wait) {
         Instant limit = now.plus(timeUntilReview(wait));
         return facts.unsentCallsOfCurrentWait().stream()
                 .filter(call -> !call.claimedAt().isBefore(limit))

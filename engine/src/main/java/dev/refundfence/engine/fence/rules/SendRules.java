@@ -355,7 +355,6 @@ public final class SendRules {
     }
 
     private @Nullable String lostCommitsNote() {
-
         if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
             return "the key of a lost send may have expired";
         }

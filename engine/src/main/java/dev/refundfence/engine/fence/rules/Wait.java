@@ -43,14 +43,14 @@ public record Wait(StopReason cause, Instant since) {
     }
 
     /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
-static boolean isAboutPayment(@Nullable StopReason cause) {
- return switch (cause) {
-  case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, OTHER_REFUND_PENDING -> true;
-  case null, default -> false;
- };
-}
+    static boolean isAboutPayment(@Nullable StopReason cause) {
+        return switch (cause) {
+            case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, OTHER_REFUND_PENDING -> true;
+            case null, default -> false;
+        };
+    }
 
-private static int priority(StopReason cause) {
+    private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
             // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier
