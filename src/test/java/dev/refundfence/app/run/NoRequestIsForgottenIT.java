@@ -123,7 +123,7 @@ class NoRequestIsForgottenIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen", "linepay"})
-    void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) {
+    void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
         assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");
@@ -135,7 +135,11 @@ class NoRequestIsForgottenIT {
         assertThat(purchase.request("return", 3_000).brief()).isEqualTo("200 succeeded");
         purchase.ask("another", 3_000);
         purchase.awaitSendOrStop("another");
+        if (provider.equals("adyen")) {
+            purchase.deliver(purchase.lastEvent());
+        }
 
+        assertThat(purchase.awaitDecision("another")).isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
         assertThat(purchase.openCases()).isEmpty();
     }

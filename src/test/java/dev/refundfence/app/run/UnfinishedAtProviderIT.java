@@ -109,9 +109,9 @@ class UnfinishedAtProviderIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"mollie, pending", "stripe, pending", "paypal, PENDING"})
+    @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
     void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(
-            String provider, String status) {
+            String provider, String status, String paidStatus) {
         Purchase purchase = pending(Purchase.at(provider), status);
 
         purchase.fake().deleteRefunds(purchase.id());
@@ -126,8 +126,9 @@ class UnfinishedAtProviderIT {
         assertThat(purchase.state(REFUND)).isEqualTo("failed");
         assertThat(purchase.paid()).isZero();
 
+        purchase.fake().setInitialStatus(purchase.id(), paidStatus);
         purchase.ask("anew", 5_000);
-        purchase.awaitSendOrStop("anew");
+        assertThat(purchase.awaitDecision("anew")).isEqualTo("succeeded");
         purchase.assertPaidOnce(5_000);
     }
 
