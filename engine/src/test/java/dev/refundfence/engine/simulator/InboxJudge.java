@@ -44,6 +44,7 @@ final class InboxJudge {
             } else if (hasCause(open, request, plan)) {
                 violations.explainBy(doubt.get());
             } else if (!violations.excuse(knowledge.excuse(open.payment(), plan))
+                    && !violations.excuseIf(mayHaveDismissedVanishedRefund(open.payment()), Excuse.UNCERTAIN_FAILURE)
                     && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
                 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
             }
@@ -52,6 +53,11 @@ final class InboxJudge {
             }
         }
         truth.paymentsInUse().forEach(payment -> requireOneCaseForOneDoubt(payment, plan));
+    }
+
+    /** The provider's last word about that refund is "pending", so the next send on its payment still needs an answer. */
+    private boolean mayHaveDismissedVanishedRefund(int payment) {
+        return truth.hasDoubt(payment, Doubt.OPERATORS_ACT) && truth.hasPayout(payment, payout -> payout.hasVanished);
     }
 
     private boolean isWithOperators(Request request, Plan plan) {

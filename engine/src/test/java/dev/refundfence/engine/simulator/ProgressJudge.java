@@ -170,7 +170,13 @@ final class ProgressJudge {
             }
             Duration waited =
                     Duration.between(waitsWithoutCauseSince.computeIfAbsent(request, any -> truth.now), nextWork);
+            // Two ids are reported under one key, and only operators can find out which is true.
+            boolean awaitsOperators = contract.lookup().ways().isEmpty()
+                    && plan.cases().stream()
+                            .anyMatch(open -> open.payment() == request.payment()
+                                    && open.reason().equals("hint_unproven"));
             if (waited.compareTo(longestWait()) > 0
+                    && !violations.excuseIf(awaitsOperators, Excuse.REPORT_UNCHECKED)
                     && !violations.excuseIf(
                             waited.compareTo(LONGEST_WAIT_IN_DOUBT) <= 0 && !isPlain(request), Excuse.SLOW_ROUNDS)) {
                 violations.add(

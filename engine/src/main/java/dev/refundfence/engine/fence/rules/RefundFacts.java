@@ -260,16 +260,16 @@ public record RefundFacts(
     }
 
     /**
-     * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If only a send that the database has lost could have
+     * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If no recorded send can have
      * paid, it is the start of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
-     * when commits are lost. If a look-up then times out, the time limit starts now, not three days ago.
+     * when commits are lost or a worker dies. If a look-up then times out, the time limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
-        return failoverDoubt() == null || !sendsThatMayHaveArrived().isEmpty()
+        return !sendsThatMayHaveArrived().isEmpty()
                 ? timeLimitsStart()
                 : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
-                                && call.isInconclusive()
-                                && call.outcome() != OutcomeKind.NOT_FOUND)
+                                && (failoverDoubt() == null
+                                        || (call.isInconclusive() && call.outcome() != OutcomeKind.NOT_FOUND)))
                         .stream()
                         .map(Call::claimedAt)
                         .filter(this::isAfterLostCommits)

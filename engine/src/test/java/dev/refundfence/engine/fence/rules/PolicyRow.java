@@ -345,7 +345,7 @@ enum PolicyRow {
             """),
     UNKNOWN_TOO_LONG("Unknown", "after a look-up: `unknown-for` has passed", "review outcome_unknown", """
             limit reached                      | send 0 unknown, look-up 7199 unknown | unknown | usual | 7200 | review outcome_unknown
-            nothing sent: from the first claim | claim-send 0, look-up 60 unknown   | unknown | usual | 7200 | review outcome_unknown
+            nothing sent: from the first look-up | claim-send 0, look-up 60 unknown | unknown | usual | 7260 | review outcome_unknown
             no look-up, open for too long      | send 0 unknown, look-up 60 unknown | unknown | blind | 7200 | review outcome_unknown
             not found without a usable look-up, for too long | send 0 unknown, look-up 60 not_found | not_found | blind | 7200 | review outcome_unknown
             """),
