@@ -157,7 +157,13 @@ final class ChangeOver {
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
         requireNotRaised(payment, before, refusal);
         if (refusal != null) {
-            if (how.equals("whole") && !violations.excuseIf(mayBeRefused(payment), Excuse.HISTORY_UNCLEAR)) {
+            // PayPal's list is behind, and a dispute explains the status that would betray a missing refund.
+            boolean isHidden = story.isAt(Brand.PAYPAL)
+                    && truth.mayLookDisputed(payment)
+                    && !named.stream().allMatch(this::isListed);
+            if (how.equals("whole")
+                    && !violations.excuseIf(mayBeRefused(payment), Excuse.HISTORY_UNCLEAR)
+                    && !violations.excuseIf(isHidden, Excuse.NOT_LISTED_YET)) {
                 violations.add("P6 a true and complete declaration is refused", refusal);
             }
             return true;

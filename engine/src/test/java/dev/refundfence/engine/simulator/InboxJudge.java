@@ -45,6 +45,7 @@ final class InboxJudge {
                 violations.explainBy(doubt.get());
             } else if (!violations.excuse(knowledge.excuse(open.payment(), plan))
                     && !violations.excuseIf(mayHaveDismissedVanishedRefund(open.payment()), Excuse.UNCERTAIN_FAILURE)
+                    && !violations.excuseIf(mayFalseLineMeanOtherMoney(open, request, plan), Excuse.FALSE_INPUT)
                     && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
                 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
             }
@@ -58,6 +59,20 @@ final class InboxJudge {
     /** The provider's last word about that refund is "pending", so the next send on its payment still needs an answer. */
     private boolean mayHaveDismissedVanishedRefund(int payment) {
         return truth.hasDoubt(payment, Doubt.OPERATORS_ACT) && truth.hasPayout(payment, payout -> payout.hasVanished);
+    }
+
+    /** For example, a file says that our unsent 30 are paid, and the look-up finds a dashboard refund of 30, which needs a person anyway. */
+    private boolean mayFalseLineMeanOtherMoney(Case open, Request request, Plan plan) {
+        return open.reason().equals("ambiguous_lookup")
+                && truth.hasDoubt(open.payment(), Doubt.FALSE_LINE)
+                && hasOtherMoney(request, plan);
+    }
+
+    /** For example, PayPal's reply to our 30 gives a refunded total of 60, before its list has shown the other 30. */
+    private boolean isBetrayedByReply(int payment) {
+        return story.isAt(Brand.PAYPAL)
+                && truth.hasPayout(payment, own -> own.way == Way.SENT)
+                && truth.hasPayout(payment, other -> other.isRefund() && other.way != Way.SENT && !other.statusIsTold);
     }
 
     private boolean isWithOperators(Request request, Plan plan) {
@@ -88,7 +103,9 @@ final class InboxJudge {
                         || doubt == Doubt.UNCERTAIN_FAILURE
                         || misleads;
             case "hint_unproven", "payment_unread" ->
-                !story.looksUpAnyRefund() || (doubt != Doubt.OTHER_MONEY && doubt != Doubt.UNANSWERED_SEND);
+                !story.looksUpAnyRefund()
+                        || (doubt != Doubt.OTHER_MONEY && doubt != Doubt.UNANSWERED_SEND)
+                        || isBetrayedByReply(open.payment());
             case "request_altered", "payment_unsupported", "internal_error" -> false;
             case "not_captured" -> doubt == Doubt.UNCOLLECTED;
             // Any doubt can hold up a resend or leave money unexplained, so these depend on their cause alone.

@@ -537,7 +537,8 @@ public final class RefundPolicy {
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
-        int repeats = countFailedTries() - 1;
+        // A stopped send is looked up too, while an unchecked report says that the refund is paid.
+        int repeats = Math.max(countFailedTries(), facts.countLookUpsOfCurrentWait()) - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
