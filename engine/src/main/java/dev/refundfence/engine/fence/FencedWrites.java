@@ -17,6 +17,7 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.RefundPolicy;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -170,17 +171,30 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
-        // No send of this refund ever began, for example because a worker stalled, and the fence keeps that worker from
-        // sending later. So an unclear look-up counts as "not found", unless a report names a refund under our
-        // idempotency key. If the look-up saw a refund of the same amount from the provider's dashboard, the checks
-        // before the next send deal with it.
-        if ((current instanceof Unknown || current instanceof Ambiguous)
-                && history.facts().isLookUpOfUnsentRefund()
-                && observations.stream()
-                        .allMatch(seen -> seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous)) {
+        if (history.facts().isLookUpOfUnsentRefund() && isAnsweredByOurRecords(current, observations)) {
             current = new ProviderOutcome.NotFound("our records");
         }
+        // Each hint causes a look-up when it arrives. It need not cause another whenever an unsent refund has to wait.
+        if (history.facts().sendsThatMayHaveArrived().isEmpty()
+                && current instanceof ProviderOutcome.NotSent stop
+                && SendRules.consequence(stop.reason()).effect().isTemporary()) {
+            observations = observations.stream().filter(Observation::isProof).toList();
+        }
         return EvidenceFold.fold(observations, current, contract.isFailureFinal());
+    }
+
+    /**
+     * Whether the unclear look-up of a refund that was never sent counts as "not found". For example, it sees an equal refund from the
+     * provider's dashboard, and cannot tell whose that is. Our records can, and the checks before the next send deal with that money. A
+     * look-up without an answer is repeated if a report names a refund under our idempotency key. Such a report also outranks "not found"
+     * in {@link EvidenceFold}, until it is refuted.
+     */
+    private static boolean isAnsweredByOurRecords(ProviderOutcome lookUp, List<Observation> observations) {
+        return lookUp instanceof Ambiguous
+                || (lookUp instanceof Unknown
+                        && observations.stream()
+                                .allMatch(seen ->
+                                        seen.providerRefundId() == null || seen.outcome() instanceof Ambiguous));
     }
 
     /**

@@ -45,7 +45,6 @@ final class InboxJudge {
                 violations.explainBy(doubt.get());
             } else if (!violations.excuse(knowledge.excuse(open.payment(), plan))
                     && !violations.excuseIf(mayHaveDismissedVanishedRefund(open.payment()), Excuse.UNCERTAIN_FAILURE)
-                    && !violations.excuseIf(mayFalseLineMeanOtherMoney(open, request, plan), Excuse.FALSE_INPUT)
                     && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
                 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
             }
@@ -59,13 +58,6 @@ final class InboxJudge {
     /** The provider's last word about that refund is "pending", so the next send on its payment still needs an answer. */
     private boolean mayHaveDismissedVanishedRefund(int payment) {
         return truth.hasDoubt(payment, Doubt.OPERATORS_ACT) && truth.hasPayout(payment, payout -> payout.hasVanished);
-    }
-
-    /** For example, a file says that our unsent 30 are paid, and the look-up finds a dashboard refund of 30, which needs a person anyway. */
-    private boolean mayFalseLineMeanOtherMoney(Case open, Request request, Plan plan) {
-        return open.reason().equals("ambiguous_lookup")
-                && truth.hasDoubt(open.payment(), Doubt.FALSE_LINE)
-                && hasOtherMoney(request, plan);
     }
 
     /** For example, PayPal's reply to our 30 gives a refunded total of 60, before its list has shown the other 30. */

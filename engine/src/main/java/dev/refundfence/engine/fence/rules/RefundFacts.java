@@ -57,15 +57,6 @@ public record RefundFacts(
                         waitBefore, calls.getLast(), !sendsThatMayHaveArrived().isEmpty());
     }
 
-    int countLookUpsOfCurrentWait() {
-        Wait wait = currentWait();
-        return (int) calls.stream()
-                .filter(call -> wait != null
-                        && call.kind() == NextAction.RECONCILE
-                        && !call.claimedAt().isBefore(wait.since()))
-                .count();
-    }
-
     /** The claims that have not reached the provider since {@link #currentWait} began, oldest first. */
     List<Call> unsentCallsOfCurrentWait() {
         Wait wait = currentWait();

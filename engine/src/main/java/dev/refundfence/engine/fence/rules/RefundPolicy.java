@@ -537,9 +537,7 @@ public final class RefundPolicy {
         if (waiting != null && countStopsAfterTimeLimit(waiting) > 0) {
             return reviewAfterTimeLimit(waiting, Explanation.because(text + "; retried until the time limit"));
         }
-        // A stopped send is looked up too, while an unchecked report says that the refund is paid.
-        int stopsLookedUp = Math.min(facts.unsentCallsOfCurrentWait().size(), facts.countLookUpsOfCurrentWait());
-        int repeats = Math.max(countFailedTries(), stopsLookedUp) - 1;
+        int repeats = countFailedTries() - 1;
         Duration wait = repeats <= 0 ? Duration.ZERO : Backoff.delayAfterTries(repeats);
         return new Reschedule(NextAction.SEND, wait, Explanation.because(text));
     }
