@@ -30,8 +30,9 @@ final class MollieReplies {
     private static final Duration EQUAL_REFUND_BLOCKED_FOR = Duration.ofHours(1);
 
     private static final Pattern DUPLICATE_MESSAGE = Pattern.compile("(?i)duplicate refund");
+    private static final Pattern CHARGED_BACK = Pattern.compile("(?i)charged back|chargeback");
     private static final Pattern REFUNDED_OR_CHARGED_BACK =
-            Pattern.compile("(?i)already (been )?(fully )?refunded|charged back|chargeback");
+            Pattern.compile(CHARGED_BACK + "|already (been )?(fully )?refunded");
 
     private static final Pattern LOW_BALANCE = Pattern.compile(
             "(?i)(insufficient|not enough|not have enough) (\\w+ )?(balance|funds)|balance (\\w+ ){0,5}is (too low|insufficient)");
@@ -71,6 +72,9 @@ final class MollieReplies {
     private static ReviewReason reviewReason(int status, String detail) {
         if (status == 404) {
             return ReviewReason.REFUSED_FOR_NOW;
+        }
+        if (CHARGED_BACK.matcher(detail).find()) {
+            return ReviewReason.PAYMENT_DISPUTED;
         }
         return LOW_BALANCE.matcher(detail).find()
                         && !REFUNDED_OR_CHARGED_BACK.matcher(detail).find()

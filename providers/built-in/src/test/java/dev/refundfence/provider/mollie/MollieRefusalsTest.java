@@ -29,6 +29,7 @@ class MollieRefusalsTest {
     @CsvSource({
         "There is insufficient balance on the PayPal account, INSUFFICIENT_BALANCE, false",
         "The payment has already been refunded, REFUSAL_UNCLEAR, true",
+        "The payment has been charged back, PAYMENT_DISPUTED, true",
         "The specified amount cannot be refunded, REFUSAL_UNCLEAR, false"
     })
     void a_refusal_keeps_its_words(String detail, ReviewReason review, boolean saysMoneyLeft) {

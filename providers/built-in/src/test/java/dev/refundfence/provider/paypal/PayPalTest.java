@@ -113,7 +113,7 @@ class PayPalTest {
     @ParameterizedTest
     @CsvSource({
         "422, REFUND_AMOUNT_EXCEEDED, final and a hint",
-        "422, REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK, final and a hint",
+        "422, REFUND_NOT_PERMITTED_DUE_TO_CHARGEBACK, PAYMENT_DISPUTED and a hint",
         "422, REFUND_TIME_LIMIT_EXCEEDED, final",
         "422, DECIMALS_NOT_SUPPORTED, final",
         "422, REFUND_FAILED_INSUFFICIENT_FUNDS, INSUFFICIENT_BALANCE",
