@@ -9,6 +9,15 @@ SET waits_for = 'unpaid', waiting_since = closed_at
 WHERE state = 'failed' AND requested_by IS NOT NULL AND NOT refused
   AND failure_code NOT IN ('paid_another_way', 'confirm_nothing_moved', 'batch_cancelled');
 
+UPDATE refund_jobs j
+LEFT JOIN batches b ON b.id = j.batch_id
+SET j.waits_for = 'unpaid', j.waiting_since = j.closed_at
+WHERE j.state = 'cancelled' AND j.requested_by IS NOT NULL
+  AND NOT j.failure_code <=> 'rejected' AND NOT b.state <=> 'cancelled';
+
+-- The reference of an unnamed chargeback ended in a space, so it shared its row with the payment's unexplained refunds.
+UPDATE outflows SET reference = CONCAT(reference, '*') WHERE kind = 'unexplained' AND source = 'bank' AND reference LIKE '% ';
+
 -- 0.1.0 kept the outcome of a successful send only in its reply, until the claim ended.
 UPDATE refund_attempts a
 JOIN provider_observations o ON o.job_id = a.job_id AND o.dedup_key = CONCAT('send/', a.claim_id)

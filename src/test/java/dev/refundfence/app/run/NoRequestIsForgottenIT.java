@@ -59,7 +59,30 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_refund_that_adyen_refuses_for_an_unknown_dispute_is_held() throws InterruptedException {
+    void a_refund_that_adyen_refuses_for_an_unknown_dispute_fails_with_its_loss() throws InterruptedException {
+        Purchase purchase = heldAfterAdyensRefusal();
+
+        reportDispute(purchase, "SECOND_CHARGEBACK");
+
+        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1))).isEqualTo("failed");
+        purchase.assertPaidOnce(0);
+    }
+
+    @Test
+    void a_refund_that_adyen_refuses_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
+            throws InterruptedException {
+        Purchase purchase = heldAfterAdyensRefusal();
+
+        reportDispute(purchase, "CHARGEBACK_REVERSED");
+
+        purchase.await("the second send", () -> purchase.paid() > 0);
+        purchase.deliver(purchase.lastEvent());
+        assertThat(purchase.awaitDecision("return")).isEqualTo("succeeded");
+        assertThat(purchase.openCases()).isEmpty();
+        purchase.assertPaidOnce(3_000);
+    }
+
+    private static Purchase heldAfterAdyensRefusal() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         ((FakeAdyen) purchase.fake())
                 .refuseNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
@@ -71,9 +94,7 @@ class NoRequestIsForgottenIT {
 
         awaitHold(purchase);
         assertThat(RefusalScene.desk().open(page(purchase)).text()).contains("we take up your refund again");
-        reportDispute(purchase, "SECOND_CHARGEBACK");
-        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1))).isEqualTo("failed");
-        purchase.assertPaidOnce(0);
+        return purchase;
     }
 
     @Test

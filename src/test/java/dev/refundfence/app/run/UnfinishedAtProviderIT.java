@@ -108,6 +108,42 @@ class UnfinishedAtProviderIT {
         purchase.assertPaidOnce(10_000);
     }
 
+    @Test
+    void a_capture_that_fails_at_adyen_costs_one_decision() throws InterruptedException {
+        Purchase purchase = Purchase.at("adyen");
+        FakeAdyen adyen = (FakeAdyen) purchase.fake();
+        adyen.refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+        purchase.ask(REFUND, 10_000);
+        purchase.awaitSendOrStop(REFUND);
+        purchase.deliver(purchase.lastEvent());
+
+        purchase.deliver(adyen.signedEventJson(
+                "C" + purchase.id().substring(1),
+                purchase.id(),
+                "ShopECOM",
+                "order",
+                "10000",
+                "EUR",
+                "CAPTURE_FAILED",
+                "true"));
+        purchase.await("the wait", () -> {
+            purchase.rows().age(Duration.ofHours(2));
+            return purchase.refund(REFUND).text("pending_reason").contains("was not collected");
+        });
+        purchase.await("the case", () -> {
+            purchase.rows().age(Duration.ofHours(6));
+            return !purchase.openCases().isEmpty();
+        });
+        Purchase.approve(purchase.proposeForPayment(
+                "confirm_outflow",
+                ",\"outflow\":" + purchase.openCases().getFirst().path("outflow")));
+
+        assertThat(purchase.awaitDecision(REFUND)).as(purchase.summary()).isEqualTo("failed");
+        assertThat(purchase.refund(REFUND).text("failure_code")).isEqualTo("capture_ended");
+        assertThat(purchase.openCases()).isEmpty();
+        assertThat(purchase.paid()).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
     void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(

@@ -326,6 +326,7 @@ public final class Disputes {
     private static void updateDisputeOpen(LockedPayment payment) {
         payment.row.setDisputeOpen(
                 !DisputeReports.openReports(payment.sql, payment.row).isEmpty());
+        Outflows.explainUnnamedDispute(payment);
     }
 
     /**

@@ -497,6 +497,9 @@ public final class LockedOutflow {
         if (isNewlyReversed()) {
             payment.note(PaymentListener.Change.PAID_OUT);
         }
+        if (row.getSource() == ReportSource.UNCOLLECTED) {
+            payment.note(PaymentListener.Change.CAPTURE);
+        }
         Long pays = row.getJobId();
         if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {
             payment.applyRefundChange(() -> payment.books(pays).with(outflow()));

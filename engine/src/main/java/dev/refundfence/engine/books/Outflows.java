@@ -215,7 +215,34 @@ public final class Outflows {
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
         recordUnexplainedOutflow(
                 locked, hint.disputeId() == null ? origin : origin.with(ReportSource.BANK), reference, unexplained);
+        explainUnnamedDispute(locked);
         return true;
+    }
+
+    /**
+     * Reverses the unexplained outflow of a dispute that its provider did not name, if the provider reports a dispute as open. For example,
+     * Adyen refuses 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds the refund, and its result
+     * says what has left. Adyen cannot be asked, so the outflow would otherwise need two operators even after a win.
+     */
+    static void explainUnnamedDispute(LockedPayment payment) {
+        PaymentsRecord row = payment.row;
+        if (!row.getDisputeOpen()) {
+            return;
+        }
+        String reference = Outflow.unexplainedReference(row.getProviderPaymentId(), PaymentHint.ANY_DISPUTE);
+        Long id = payment.sql.fetchValue(
+                OUTFLOWS.ID,
+                hasReference(row.getProvider(), row.getProviderAccount(), OutflowKind.UNEXPLAINED, reference)
+                        .and(OUTFLOWS.STATE.eq(OutflowState.REPORTED)));
+        if (id != null) {
+            reverse(payment.sql, id);
+        }
+    }
+
+    private static void reverse(DSLContext sql, long id) {
+        LockedOutflow outflow = LockedOutflow.lock(sql, id);
+        outflow.setStatus(OutflowStatus.NONE);
+        outflow.save();
     }
 
     /**
@@ -282,9 +309,7 @@ public final class Outflows {
         String reference = Outflow.unexplainedReference(event.providerPaymentId(), event.eventType());
         Long id = sql.fetchValue(OUTFLOWS.ID, hasReference(provider, account, OutflowKind.UNEXPLAINED, reference));
         if (id != null) {
-            LockedOutflow outflow = LockedOutflow.lock(sql, id);
-            outflow.setStatus(OutflowStatus.NONE);
-            outflow.save();
+            reverse(sql, id);
         }
     }
 

@@ -15,7 +15,7 @@ public interface PaymentListener {
         DISPUTED,
         /** The sum that has gone back to the customer, which a send compares with the provider's total. */
         PAID_OUT,
-        /** The provider has said that the customer's money has arrived, or will not. */
+        /** The provider or operators have said that the customer's money has arrived, or will not. */
         CAPTURE,
         /** The caller has corrected the payment, raised its amount or declared its history. */
         REGISTRATION

@@ -177,6 +177,8 @@ class SchemaTest {
         try (StoreFixture old = StoreFixture.on(DatabaseServer.shared())) {
             long callers = old.closedAsFailed().jobId();
             long operators = old.closedAsFailed().jobId();
+            long cancelled = cancelledOperatorsRefund(old, "NULL");
+            long rejected = cancelledOperatorsRefund(old, "'rejected'");
             Fence answered = old.sending();
             old.answered(answered, NextAction.SEND, StoreFixture.succeeded(answered));
             old.asOwner("UPDATE refund_jobs SET requested_by = 'ann' WHERE id = " + operators);
@@ -192,7 +194,16 @@ class SchemaTest {
 
             assertThat(old.rows.job(operators).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
             assertThat(old.rows.job(callers).getWaitsFor()).isNull();
+            assertThat(old.rows.job(cancelled).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
+            assertThat(old.rows.job(rejected).getWaitsFor()).isNull();
             assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
         }
+    }
+
+    private static long cancelledOperatorsRefund(StoreFixture old, String failureCode) {
+        long job = old.closedAsFailed().jobId();
+        old.asOwner("UPDATE refund_jobs SET requested_by = 'ann', state = 'cancelled', failure_code = %s WHERE id = %d"
+                .formatted(failureCode, job));
+        return job;
     }
 }

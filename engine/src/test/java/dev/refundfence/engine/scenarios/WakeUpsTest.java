@@ -12,9 +12,12 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
@@ -25,10 +28,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** News about a payment ends the waits that it answers, and no others. */
 @Tag("service")
 class WakeUpsTest extends ReadablePayment {
+    private static final String CAPTURE_FAILED = "CAPTURE_FAILED";
+
     @ParameterizedTest
     @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, REFUNDED_OUTSIDE"})
     void a_review_ends_when_the_money_that_caused_it_comes_back(long minor, ReviewReason reason) {
@@ -117,6 +123,53 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
 
         assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
+    }
+
+    @Test
+    void a_refund_waits_after_a_failed_capture_and_is_paid_when_the_money_is_captured_again() {
+        long job = waitingAfterFailedCapture();
+
+        books.inbox.reverseUncollected(books.source(), new WebhookMessage.Collected(provider.name, CAPTURE_FAILED));
+
+        assertThat(turn(job)).isEqualTo("succeeded");
+    }
+
+    @Test
+    void a_refund_fails_without_a_review_when_operators_confirm_that_its_payment_was_never_collected() {
+        long job = waitingAfterFailedCapture();
+        store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
+
+        confirm(OutflowKind.UNEXPLAINED);
+
+        assertThat(plannedWait(job)).isEqualTo(Backoff.MIN_WAIT);
+        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("capture_ended");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void an_open_dispute_explains_the_refusal_for_a_dispute_and_no_other_money(boolean isDisputeHeardFirst) {
+        Runnable open = () -> books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+        if (isDisputeHeardFirst) {
+            open.run();
+        }
+        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
+        hint(2_000);
+        if (!isDisputeHeardFirst) {
+            open.run();
+        }
+
+        assertThat(books.entries()).containsExactly("reported 2000");
+    }
+
+    private long waitingAfterFailedCapture() {
+        long job = books.accept(3_000);
+        books.inbox.storeUncollected(
+                books.source(), new WebhookMessage.Uncollected(provider.name, CAPTURE_FAILED, null, true));
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("not_captured");
+        return job;
     }
 
     @Test

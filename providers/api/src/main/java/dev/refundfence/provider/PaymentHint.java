@@ -19,8 +19,9 @@ public record PaymentHint(
         @Nullable Money refunded,
         @Nullable String disputeId) {
 
-    /** The {@code disputeId} of a chargeback for which the provider names no dispute. */
-    public static final String ANY_DISPUTE = "";
+    /** The {@code disputeId} of a chargeback for which the provider names no dispute. Not empty, because it ends an outflow's
+     * reference, and MySQL ignores a trailing space. */
+    public static final String ANY_DISPUTE = "*";
 
     /** For a statement about refunds only, without a chargeback. */
     public PaymentHint(List<String> providerPaymentIds, @Nullable Money refunded) {

@@ -43,6 +43,7 @@ import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.Described;
@@ -119,6 +120,8 @@ public final class SendRules {
         onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund awaits its approval"),
         onSend(DISPUTED,                  SendRules::isDisputed,              "the payment is disputed"),
         onSend(TRANSFER_UNAPPROVED,       SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
+        onBooks(CAPTURE_ENDED,            SendRules::isConfirmedUncollected,  "operators have confirmed that the payment was never collected"),
+        onBooks(NOT_CAPTURED,             SendRules::isReportedUncollected,   "the provider says that the payment was not collected"),
         onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::unconfirmedOutflowNote),
         onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
         onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::awaitsUnmatchedRefund,   "a refund was reported whose payment is not known yet"),
@@ -410,6 +413,18 @@ public final class SendRules {
         return books.outflowsAwaitingConfirmation().stream()
                 .anyMatch(other ->
                         other.kind() == OutflowKind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
+    }
+
+    private static boolean isConfirmedUncollected(SameDebt sameDebt) {
+        return sameDebt.books().outflows().stream()
+                .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED && outflow.isConfirmed());
+    }
+
+    // Example: Adyen says that the capture of 80.00 has failed, and often captures them again within ten days. So the
+    // refund waits as for a bank debit, and is not failed: its caller would think that nothing is owed.
+    private static boolean isReportedUncollected(SameDebt sameDebt) {
+        return sameDebt.books().outflows().stream()
+                .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED && outflow.lowersBalance());
     }
 
     // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send

@@ -191,10 +191,8 @@ record AdyenEvent(Json item) {
             // If our refund is refused as already refunded, disputed or too large, money may have left the payment
             // unknown to us, so attach a hint. A refusal of somebody else's refund gets none, because our own earlier
             // refund is its likely cause.
-            PaymentHint earlierRefundHint = status == Status.FAILED
-                            && providerKey() != null
-                            && refusal().suggestsEarlierRefundOrDispute()
-                    ? new PaymentHint(List.of(refund.providerPaymentId()), null)
+            PaymentHint earlierRefundHint = status == Status.FAILED && providerKey() != null
+                    ? refusal().hint(refund.providerPaymentId())
                     : null;
             // The refund existed at the event's date, so that is the latest time at which it can have been created.
             ProviderEvent event = refund.toEvent(

@@ -1,6 +1,8 @@
 package dev.refundfence.provider.adyen;
 
+import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReviewReason;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * the sentences.
  */
 enum AdyenRefusal {
+    CHARGE_REFUNDED_AND_DISPUTED("refunded.*disputed|disputed.*refunded", ReviewReason.PAYMENT_DISPUTED),
     CHARGE_DISPUTED("disputed", ReviewReason.PAYMENT_DISPUTED),
     CHARGE_ALREADY_REFUNDED("already (fully|partially) refunded", null),
     /** The "balance on payment" is what is left of the payment, not the merchant's money. */
@@ -49,7 +52,14 @@ enum AdyenRefusal {
         return reviewReason;
     }
 
-    boolean suggestsEarlierRefundOrDispute() {
-        return this == CHARGE_DISPUTED || this == CHARGE_ALREADY_REFUNDED || this == AMOUNT_TOO_LARGE;
+    /** What the refusal says about money that has left the payment; null if nothing. A dispute's webhook explains only a dispute. */
+    @Nullable
+    PaymentHint hint(String providerPaymentId) {
+        return switch (this) {
+            case CHARGE_DISPUTED -> new PaymentHint(List.of(providerPaymentId), null, PaymentHint.ANY_DISPUTE);
+            case CHARGE_REFUNDED_AND_DISPUTED, CHARGE_ALREADY_REFUNDED, AMOUNT_TOO_LARGE ->
+                new PaymentHint(List.of(providerPaymentId), null);
+            default -> null;
+        };
     }
 }

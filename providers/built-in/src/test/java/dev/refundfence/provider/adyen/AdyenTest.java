@@ -111,7 +111,7 @@ class AdyenTest {
         Already fully refunded, no balance available for new requested refund | charge_already_refunded | | true
         Already partially refunded, new requested refund amount too high | charge_already_refunded | | true
         Already partially disputed, new requested refund amount too high | charge_disputed | PAYMENT_DISPUTED | true
-        Partially refunded and partially disputed, no balance available for new requested refund | charge_disputed | PAYMENT_DISPUTED | true
+        Partially refunded and partially disputed, no balance available for new requested refund | charge_refunded_and_disputed | PAYMENT_DISPUTED | true
         Requested refund amount too high | amount_too_large | | true
         Insufficient balance on payment | amount_too_large | | true
         Insufficient in-process funds on account | insufficient_balance | INSUFFICIENT_BALANCE | false
