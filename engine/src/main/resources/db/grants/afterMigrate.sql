@@ -11,7 +11,8 @@ GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
-    totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, trial_until, changed_by, changed_at, ended_at), DELETE ON `${schema}`.batches TO ${accounts};
+    totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, trial_until, changed_by, changed_at, ended_at,
+    unhandled_lines), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (verdict, code, message) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};

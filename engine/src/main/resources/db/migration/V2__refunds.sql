@@ -25,3 +25,7 @@ SET a.outcome = o.outcome
 WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
 
 /* [jooq ignore stop] */
+
+-- How many lines of an operator's batch were refused after its approval, and are not marked as handled yet.
+ALTER TABLE batches ADD COLUMN unhandled_lines INT NOT NULL DEFAULT 0;
+CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);

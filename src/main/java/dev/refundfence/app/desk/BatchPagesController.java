@@ -231,6 +231,18 @@ class BatchPagesController {
         return redirectToBatch(id);
     }
 
+    /** {@code seen} is how many refused lines the page showed. */
+    @PostMapping("/desk/batch/handled")
+    String markHandled(
+            @RequestParam long id,
+            @RequestParam int seen,
+            @RequestParam String reason,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        String how = ResolutionBody.requireText("reason", reason.strip());
+        return redirectWithNotice(id, batches.markHandled(id, user.name(), seen, how), null, redirect);
+    }
+
     @GetMapping("/desk/batch/cancel")
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
         return progressPage("batch-cancel", findOrThrow(id), user);

@@ -116,7 +116,12 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, BatchFileController.UPLOAD_PATH).hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/batch/approve", "/desk/batch/topped-up")
                 .hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/batch/pause", "/desk/batch/resume", "/desk/batch/cancel")
+        paths.requestMatchers(
+                        HttpMethod.POST,
+                        "/desk/batch/pause",
+                        "/desk/batch/resume",
+                        "/desk/batch/cancel",
+                        "/desk/batch/handled")
                 .hasAnyAuthority("reviewer", "approver");
         paths.anyRequest().denyAll();
     }

@@ -91,6 +91,7 @@ class InboxController {
                         batches.listOpen(MAX_BATCHES).stream()
                                 .filter(InboxController::needsOperator)
                                 .toList())
+                .addAttribute("batchesWithUnpaidLines", batches.listWithUnhandledLines(MAX_BATCHES))
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)

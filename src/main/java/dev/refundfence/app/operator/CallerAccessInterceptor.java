@@ -65,6 +65,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/desk/batch/approve",
             "/desk/batch/pause",
             "/desk/batch/resume",
+            "/desk/batch/handled",
             "/desk/batch/cancel",
             "/operator/v1/api-docs",
             "/operator/v1/reviews",

@@ -126,6 +126,26 @@ class BatchPagesTest {
         }
     }
 
+    @Test
+    void a_line_that_is_refused_after_the_approval_stays_in_the_inbox_until_it_is_handled() {
+        String alert = payment + ".csv has not paid all approved lines";
+        check();
+        bob.open(page).send("/desk/batch/approve");
+        store.asOwner("UPDATE payments SET captured_minor = 100 WHERE payment_id = '" + payment + "'");
+        while (batch().endedAt() == null) {
+            assertThat(runner().advanceStartedBatches()).isTrue();
+        }
+        assertThat(ann.open("/desk").text()).contains(alert, "Lines refused after the approval: 1");
+
+        DeskClient.Page outdated = ann.open(page);
+        set("unhandled_lines = 2");
+        assertThat(outdated.send("/desk/batch/handled", "reason", "voucher").text())
+                .contains("Nothing was changed");
+        ann.open(page).send("/desk/batch/handled", "reason", "voucher");
+
+        assertThat(ann.open("/desk").text()).doesNotContain(alert);
+    }
+
     private long upload() {
         var request =
                 new BatchLine.Request(new OperationKey("k-" + payment), payment, 1_500L, "EUR", null, null, Map.of());
@@ -140,17 +160,20 @@ class BatchPagesTest {
     }
 
     private void check() {
+        while (batch().state() == BatchState.CHECKING) {
+            assertThat(runner().checkUploadedBatches()).isTrue();
+        }
+    }
+
+    private BatchRunner runner() {
         var none = new Providers(Map.of());
         var providers = new BatchProviders(
                 new Registrations(store.transactions, none), none, new ProviderControls(store.transactions));
-        var runner = new BatchRunner(
+        return new BatchRunner(
                 store.transactions,
                 StoreFixture.intake(store.transactions, StoreFixture::contract),
                 providers,
                 Duration.ZERO);
-        while (batch().state() == BatchState.CHECKING) {
-            assertThat(runner.checkUploadedBatches()).isTrue();
-        }
     }
 
     private Batch batch() {

@@ -77,6 +77,7 @@ class CallerAccessTest {
             POST /desk/batch/approve id=$batch&digest=$digest&repeatsMeant=true
             POST /desk/batch/pause id=$running
             POST /desk/batch/resume id=$paused&seen=$pausedAt
+            POST /desk/batch/handled id=$unhandled&seen=1&reason=r
             POST /desk/batch/cancel id=$batch&started=true&reason=r
             GET /operator/v1/reviews
             GET /operator/v1/refunds/shop/$review
@@ -291,6 +292,7 @@ class CallerAccessTest {
                 case "hex" -> "%016x".formatted(review);
                 case "digest" -> "d".repeat(64);
                 case "running" -> upload("state = 'running', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6)");
+                case "unhandled" -> upload("state = 'finished', ended_at = UTC_TIMESTAMP(6), unhandled_lines = 1");
                 case "paused" ->
                     upload(
                             "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");

@@ -180,6 +180,7 @@ class DeskNewRefundIT {
                     "batch/approve",
                     "batch/pause",
                     "batch/resume",
+                    "batch/handled",
                     "batch/cancel",
                     "batch/topped-up",
                     "new-refund/provider",

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
  * @param acceptedLines how many lines have been turned into refunds, or skipped as not payable
+ * @param unhandledLines how many lines of an operator's batch were refused after its approval, and are not marked as handled yet
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
  * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
  *     is checked
@@ -42,6 +43,7 @@ public record Batch(
         int lines,
         int checkedLines,
         int acceptedLines,
+        int unhandledLines,
         boolean needsApproval,
         @Nullable String digest,
         @Nullable String approvedBy,
@@ -65,6 +67,7 @@ public record Batch(
                 row.getLineCount(),
                 row.getCheckedLines(),
                 row.getAcceptedLines(),
+                row.getUnhandledLines(),
                 row.getNeedsApproval(),
                 row.getDigest(),
                 row.getApprovedBy(),

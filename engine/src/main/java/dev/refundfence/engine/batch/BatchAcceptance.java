@@ -81,6 +81,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 storeVerdictUnlessAccepted(
                         sql, checked, answers.get(i), registrationRefusals.get(checked.getPaymentId()));
             }
+            // A caller hears of refused lines by the event batch.finished. Operators hear only through the inbox.
+            if (row.getUploadedBy() != null) {
+                row.setUnhandledLines(row.getUnhandledLines() + countRefused(answers.subList(0, done)));
+            }
             int cursor = done == payable.size()
                     ? lines.getLast().checked().getLine()
                     : payable.get(done).checked().getLine() - 1;
@@ -95,6 +99,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                     ? TransactionResult.commit(moved)
                     : TransactionResult.rollBack(false);
         });
+    }
+
+    private static int countRefused(List<AcceptAnswer> answers) {
+        return (int) answers.stream()
+                .filter(answer -> answer instanceof AcceptAnswer.Refused || answer instanceof AcceptAnswer.Conflict)
+                .count();
     }
 
     private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {

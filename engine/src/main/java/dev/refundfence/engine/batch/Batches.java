@@ -95,6 +95,11 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         return list(BATCHES.ENDED_AT.isNull(), limit);
     }
 
+    /** At most {@code limit} batches with {@link Batch#unhandledLines}, ended or not, of all callers, the newest first. */
+    public List<Batch> listWithUnhandledLines(int limit) {
+        return list(BATCHES.UNHANDLED_LINES.gt(0), limit);
+    }
+
     private List<Batch> list(Condition which, int limit) {
         return transactions.read(sql -> sql.selectFrom(BATCHES)
                 .where(which, UPLOAD_IS_COMPLETE, VisibleCallers.condition(BATCHES.CALLER))
@@ -207,6 +212,27 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
+        });
+    }
+
+    /**
+     * Records that an operator has dealt with the lines that were refused after the approval. For example, Bob approves 300 tickets, and
+     * one is refunded in the dashboard before its turn. The batch stays in the inbox until somebody has looked at that line.
+     *
+     * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If more were refused since, nothing changes
+     */
+    public Answer markHandled(long id, String operator, int seenLines, String reason) {
+        return runCommand(id, Actor.operator(operator), (sql, row) -> {
+            if (row.getUnhandledLines() == 0) {
+                return null;
+            }
+            if (row.getUnhandledLines() != seenLines) {
+                return refuse(RefusalReason.WRONG_STATE, "more lines were refused meanwhile; look at them first");
+            }
+            row.setUnhandledLines(0);
+            row.update();
+            auditIfByOperator(sql, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
+            return null;
         });
     }
 

@@ -51,6 +51,8 @@ public final class OperatorActions {
         RESUME_BATCH,
         /** An operator cancelled a batch, or rejected it before its approval. */
         CANCEL_BATCH,
+        /** An operator marked the lines that a batch refused after its approval as dealt with. */
+        HANDLE_BATCH,
         IMPORT_SETTLEMENT,
         /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,
