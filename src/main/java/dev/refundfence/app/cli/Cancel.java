@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,
-        description = "Cancels a refund that was never sent to its provider.")
+        description = "Cancels a refund that its provider has not taken.")
 final class Cancel extends PrintingCommand {
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")

@@ -212,11 +212,11 @@ class RefundsController {
     }
 
     /**
-     * Cancels a refund that was never sent to its provider, not even unsuccessfully. It is refused if a database failover may have lost the
-     * record of such a send. A refund in review can be cancelled too.
+     * Cancels a refund that was never sent, or that waits after its provider has refused it for a dispute, a missing capture or a low
+     * balance. It is refused if a database failover may have lost the record of a send. A refund in review can be cancelled too.
      */
     @PostMapping("/{operationKey}/cancel")
-    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that was never sent")
+    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that its provider has not taken")
     RefundResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller, operationKey);
         return switch (cancellations.cancel(key)) {

@@ -109,7 +109,7 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_capture_that_fails_at_adyen_costs_one_decision() throws InterruptedException {
+    void a_refund_waits_after_a_failed_capture_at_adyen_and_its_shop_can_cancel_it() throws InterruptedException {
         Purchase purchase = Purchase.at("adyen");
         FakeAdyen adyen = (FakeAdyen) purchase.fake();
         adyen.refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
@@ -130,17 +130,10 @@ class UnfinishedAtProviderIT {
             purchase.rows().age(Duration.ofHours(2));
             return purchase.refund(REFUND).text("pending_reason").contains("was not collected");
         });
-        purchase.await("the case", () -> {
-            purchase.rows().age(Duration.ofHours(6));
-            return !purchase.openCases().isEmpty();
-        });
-        Purchase.approve(purchase.proposeForPayment(
-                "confirm_outflow",
-                ",\"outflow\":" + purchase.openCases().getFirst().path("outflow")));
 
-        assertThat(purchase.awaitDecision(REFUND)).as(purchase.summary()).isEqualTo("failed");
-        assertThat(purchase.refund(REFUND).text("failure_code")).isEqualTo("capture_ended");
-        assertThat(purchase.openCases()).isEmpty();
+        purchase.await("the cancel", () -> purchase.cancel(REFUND).status() == 200);
+
+        assertThat(purchase.state(REFUND)).isEqualTo("cancelled");
         assertThat(purchase.paid()).isZero();
     }
 

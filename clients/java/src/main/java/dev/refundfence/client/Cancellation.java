@@ -4,7 +4,7 @@ package dev.refundfence.client;
 public enum Cancellation {
     /** The refund is cancelled, by this call or an earlier one. No money was or will be paid under its key. */
     CANCELLED,
-    /** Too late: the service has begun to send the refund to the payment provider. */
+    /** Too late: the payment provider may have taken the refund. */
     ALREADY_BEGUN,
     /** The refund already has an outcome other than cancelled, such as succeeded or failed. */
     ALREADY_CLOSED,

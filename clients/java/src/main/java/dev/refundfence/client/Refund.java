@@ -39,7 +39,7 @@ public record Refund(
         FAILED,
         /** The provider paid the refund, but the money did not stay with the customer, for example because their bank returned it. */
         RETURNED,
-        /** The refund was cancelled before it was sent to the provider. */
+        /** The refund was cancelled before the provider took it. */
         CANCELLED,
         /** The provider did not pay it, but the customer has the money, for example by a bank transfer. Do not request it again. */
         PAID_ANOTHER_WAY,

@@ -31,7 +31,7 @@ public interface RefundClient {
     /** The refund as the service's database has it now; empty if this caller has none with that key. */
     Optional<Refund> status(String key);
 
-    /** Cancels a refund, which is possible only until the service begins to send it to the payment provider. */
+    /** Cancels a refund that was never sent to its provider, or that waits after a refusal for a dispute, a capture or a low balance. */
     Cancellation cancel(String key);
 
     /**

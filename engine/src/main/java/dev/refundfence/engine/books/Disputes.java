@@ -259,6 +259,9 @@ public final class Disputes {
         boolean changed = earlier.isEmpty() || currentStatus(earlier) != status;
 
         updateDisputeOpen(payment);
+        if (changed && !fromRead && status != Status.WON) {
+            Outflows.explainUnnamedDispute(payment);
+        }
 
         boolean outflowChanged = false;
         if (hasStatus(decidingReport(reports), dispute.status())) {
@@ -326,7 +329,6 @@ public final class Disputes {
     private static void updateDisputeOpen(LockedPayment payment) {
         payment.row.setDisputeOpen(
                 !DisputeReports.openReports(payment.sql, payment.row).isEmpty());
-        Outflows.explainUnnamedDispute(payment);
     }
 
     /**

@@ -215,20 +215,19 @@ public final class Outflows {
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
         recordUnexplainedOutflow(
                 locked, hint.disputeId() == null ? origin : origin.with(ReportSource.BANK), reference, unexplained);
-        explainUnnamedDispute(locked);
+        if (origin.isProof() && payment.getDisputeOpen()) {
+            explainUnnamedDispute(locked);
+        }
         return true;
     }
 
     /**
-     * Reverses the unexplained outflow of a dispute that its provider did not name, if the provider reports a dispute as open. For example,
-     * Adyen refuses 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds the refund, and its result
-     * says what has left. Adyen cannot be asked, so the outflow would otherwise need two operators even after a win.
+     * Reverses the unexplained outflow of a dispute that its provider did not name, because a webhook has proven a dispute that is open or
+     * newly lost. For example, Adyen refuses 30.00 as "disputed", and the chargeback's webhook comes an hour later. That dispute now holds
+     * the refund, and its result says what has left. Where a provider can be asked, a read of the payment does this instead.
      */
     static void explainUnnamedDispute(LockedPayment payment) {
         PaymentsRecord row = payment.row;
-        if (!row.getDisputeOpen()) {
-            return;
-        }
         String reference = Outflow.unexplainedReference(row.getProviderPaymentId(), PaymentHint.ANY_DISPUTE);
         Long id = payment.sql.fetchValue(
                 OUTFLOWS.ID,

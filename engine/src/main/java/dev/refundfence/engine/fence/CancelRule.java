@@ -2,22 +2,63 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
- * Cancels refunds that were never sent. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
+ * Cancels refunds that were never sent, or that wait after a refusal. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
  * cancel is then only stored as requested. It takes effect once queries to the provider show that nothing was sent, or operators confirm
  * that with the decision {@code confirm_nothing_moved}.
  */
 public final class CancelRule {
 
+    /** The refusals after which a refund is sent again without a decision about it, when their cause has ended. */
+    private static final Set<ReviewReason> REFUSALS_THAT_PASS =
+            EnumSet.of(ReviewReason.PAYMENT_DISPUTED, ReviewReason.NOT_CAPTURED, ReviewReason.INSUFFICIENT_BALANCE);
+
     private CancelRule() {}
+
+    /**
+     * Whether the refund's caller can cancel it: it {@linkplain #canCancel was never sent}, or it {@linkplain #waitsAfterRefusal waits
+     * after a refusal} and no report says that it was paid.
+     */
+    public static boolean canCallerCancel(LockedRefund refund) {
+        return canCancel(refund)
+                || (waitsAfterRefusal(refund)
+                        && (refund.state() == RefundState.READY || isUnpaidInReview(refund))
+                        && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
+                        && refund.history().unread().isEmpty()
+                        && refund.facts().trust().allowsCancel());
+    }
+
+    /**
+     * Whether the provider has certainly paid nothing, and the refund only waits to be sent again. For example, PayPal refuses 30.00 for a
+     * dispute, and the shop gives a voucher. Unless the shop can cancel, the 30.00 are paid too when the dispute is won.
+     */
+    public static boolean waitsAfterRefusal(LockedRefund refund) {
+        RefundHistory history = refund.history();
+        boolean isSendNext = refund.row.getNextAction() == NextAction.SEND;
+        // A review after a call for any other reason, such as an unknown outcome, is for operators to end.
+        boolean awaitsSend = refund.state() == RefundState.MANUAL_REVIEW
+                ? REFUSALS_THAT_PASS.contains(refund.row.getReviewReason()) || (isSendNext && isLastCallUnsent(history))
+                : isSendNext;
+        return awaitsSend
+                && REFUSALS_THAT_PASS.contains(history.reviewReasonOfLastRefusal())
+                && !history.mayCurrentKeyHavePaid();
+    }
+
+    private static boolean isLastCallUnsent(RefundHistory history) {
+        return !history.claims().isEmpty() && history.claims().getLast().call().isUnsent();
+    }
 
     /** Whether the refund is ready or in review, and no request to pay it can have gone to the provider. */
     public static boolean canCancel(LockedRefund refund) {
@@ -39,7 +80,7 @@ public final class CancelRule {
                         List.of(Resolution.ALREADY_PAID, Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY));
     }
 
-    /** Closes the refund as cancelled. Check {@link #canCancel} first. */
+    /** Closes the refund as cancelled. Check {@link #canCancel} or {@link #canCallerCancel} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
         String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
@@ -52,7 +93,8 @@ public final class CancelRule {
                             REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                     .execute();
         }
-        new UnclaimedRefund(refund, actor, "no send was begun").cancel();
+        String why = refund.row.getFirstSentAt() == null ? "no send was begun" : "the provider has refused its send";
+        new UnclaimedRefund(refund, actor, why).cancel();
     }
 
     /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */

@@ -153,7 +153,7 @@ public final class WakeUps implements PaymentListener {
                     refund.facts().trust().loss());
             List<RefundHistory.Claim> claims = refund.history().claims();
             StopReason stop = claims.isEmpty() ? null : claims.getLast().call().stopReason();
-            boolean isRefusalOver = isRefusalOver(refund.history(), review);
+            boolean isRefusalOver = isRefusalOver(refund.history(), review, sameDebt);
             if ((isRefusalOver || (stop != null && mayBeOver(stop, sameDebt)))
                     && mayReviewBeOver(review, sameDebt)
                     && claims.stream()
@@ -167,9 +167,9 @@ public final class WakeUps implements PaymentListener {
         }
 
         /** For example, the provider has refused 30.00 twice for a dispute that we heard of only later, and that dispute is now won. */
-        private boolean isRefusalOver(RefundHistory history, ReviewReason review) {
+        private boolean isRefusalOver(RefundHistory history, ReviewReason review, SameDebt sameDebt) {
             boolean isAnswered = review == ReviewReason.PAYMENT_DISPUTED
-                    ? changes.contains(Change.DISPUTED)
+                    ? changes.contains(Change.DISPUTED) || sameDebt.hasLostDisputeSinceAcceptance()
                     : review == ReviewReason.NOT_CAPTURED && changes.contains(Change.CAPTURE);
             return isAnswered && review == history.reviewReasonOfLastRefusal() && !history.mayCurrentKeyHavePaid();
         }

@@ -17,7 +17,7 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
 
-/** Cancels refunds that were never sent. Thread-safe. */
+/** Cancels refunds that cannot have been paid. Thread-safe. */
 public final class Cancellations {
     private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
@@ -26,14 +26,14 @@ public final class Cancellations {
         this.transactions = transactions;
     }
 
-    /** Cancels a refund whose send was never begun, also in review. Idempotent, also after a {@link CommitUnknownException}. */
+    /** Cancels a refund if {@link CancelRule#canCallerCancel} allows it. Idempotent, also after a {@link CommitUnknownException}. */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());
             }
-            if (!CancelRule.canCancel(refund)) {
+            if (!CancelRule.canCallerCancel(refund)) {
                 CancelAnswer answer = answerWhenNotCancellable(refund);
                 // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we
                 // remember in order to notice when a failover loses the commit. If the first cancel's COMMIT went
@@ -52,7 +52,7 @@ public final class Cancellations {
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
-        return refund.row().getFirstSentAt() == null
+        return refund.row().getFirstSentAt() == null || CancelRule.waitsAfterRefusal(refund)
                 ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
                 : new AlreadyBegun(status);
     }

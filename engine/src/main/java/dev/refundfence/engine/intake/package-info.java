@@ -1,4 +1,4 @@
-/** Registers payments, accepts each refund request once, and cancels refunds that were never sent. */
+/** Registers payments, accepts each refund request once, and cancels refunds that cannot have been paid. */
 @NullMarked
 package dev.refundfence.engine.intake;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.ProposalDetails;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** News about a payment ends the waits that it answers, and no others. */
 @Tag("service")
@@ -135,32 +136,94 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_fails_without_a_review_when_operators_confirm_that_its_payment_was_never_collected() {
+    void a_capture_that_operators_have_confirmed_as_failed_may_still_come_and_pay_the_refund() {
         long job = waitingAfterFailedCapture();
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
         confirm(OutflowKind.UNEXPLAINED);
-
         assertThat(plannedWait(job)).isEqualTo(Backoff.MIN_WAIT);
-        assertThat(turn(job)).isEqualTo("failed");
-        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("capture_ended");
-        assertThat(provider.refunds).isEmpty();
+        assertThat(turn(job)).isEqualTo("manual_review");
+        books.inbox.reverseUncollected(books.source(), new WebhookMessage.Collected(provider.name, CAPTURE_FAILED));
+
+        assertThat(turn(job)).isEqualTo("succeeded");
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void an_open_dispute_explains_the_refusal_for_a_dispute_and_no_other_money(boolean isDisputeHeardFirst) {
-        Runnable open = () -> books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+    @CsvSource({"true, OPEN, ''", "false, OPEN, ''", "false, LOST, confirmed 3000", "false, WON, reported 10000"})
+    void a_dispute_that_is_not_won_explains_the_refusal_for_a_dispute_and_no_other_money(
+            boolean isDisputeHeardFirst, Dispute.Status status, String besidesOtherMoney) {
+        Origin proof = books.source().with(Origin.Grade.PROOF);
+        Runnable report = () -> books.inbox.store(proof, dispute(status));
         if (isDisputeHeardFirst) {
-            open.run();
+            report.run();
         }
-        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
+        books.inbox.store(proof, new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
         hint(2_000);
         if (!isDisputeHeardFirst) {
-            open.run();
+            report.run();
         }
 
-        assertThat(books.entries()).containsExactly("reported 2000");
+        List<String> entries = new ArrayList<>(books.entries());
+        assertThat(entries.remove("reported 2000")).as("%s", entries).isTrue();
+        assertThat(String.join(", ", entries)).isEqualTo(besidesOtherMoney);
+    }
+
+    @Test
+    void a_reversal_that_a_read_can_check_is_not_explained_by_an_open_dispute() {
+        books.show(dispute(Dispute.Status.OPEN));
+
+        books.inbox.store(books.source(), new PaymentHint(List.of(provider.name), null, PaymentHint.ANY_DISPUTE));
+
+        assertThat(books.entries()).containsExactly("reported 10000");
+    }
+
+    @Test
+    void a_review_after_refusals_for_a_dispute_ends_with_a_loss_that_was_never_heard_of_as_open() {
+        refusal = new ProviderOutcome.Declined("disputed", ReviewReason.PAYMENT_DISPUTED, false);
+        long job = books.accept(3_000);
+        turn(job);
+        assertThat(turn(job)).isEqualTo("manual_review");
+
+        books.show(dispute(Dispute.Status.LOST));
+
+        assertThat(turn(job)).isEqualTo("failed");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAYMENT_DISPUTED", "NOT_CAPTURED", "INSUFFICIENT_BALANCE"})
+    void a_refund_that_waits_after_a_refusal_can_be_cancelled(ReviewReason cause) {
+        refusal = new ProviderOutcome.Declined("not_now", cause, false);
+        long job = books.accept(3_000);
+        turn(job);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        refusal = null;
+        assertThat(turn(job)).isEqualTo("cancelled");
+        assertThat(provider.refunds).isEmpty();
+    }
+
+    @Test
+    void a_refused_refund_can_be_cancelled_in_a_review_that_may_end_by_itself() {
+        refusal = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
+        long job = books.accept(3_000);
+        turn(job);
+        refundInDashboard();
+        assertThat(turn(job)).isEqualTo("manual_review");
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+    }
+
+    @Test
+    void a_refund_is_not_cancelled_once_the_send_after_its_refusal_has_begun() {
+        refusal = new ProviderOutcome.Declined("not_now", ReviewReason.NOT_CAPTURED, false);
+        long job = books.accept(3_000);
+        turn(job);
+        refusal = new ProviderOutcome.Unknown("timeout");
+        turn(job);
+        store.rows.execute("UPDATE refund_jobs SET next_action = 'send' WHERE id = " + job);
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.AlreadyBegun.class);
     }
 
     private long waitingAfterFailedCapture() {

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 public sealed interface CancelAnswer {
 
-    /** Nothing was sent or will be, and the amount is refundable again. A repeated cancel gets this result too. */
+    /** Nothing was paid or will be, and the amount is refundable again. A repeated cancel gets this result too. */
     record Cancelled(RefundStatus status) implements CancelAnswer {}
 
     /** Too late: a request to pay the refund may have reached the provider. */

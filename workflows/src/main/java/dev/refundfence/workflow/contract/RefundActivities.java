@@ -34,7 +34,7 @@ public interface RefundActivities {
     @ActivityMethod(name = "accept")
     AcceptAnswer accept(RefundRequest request, boolean isPlainStart);
 
-    /** Cancels a refund that was never sent. The request has only its key and a signature. */
+    /** Cancels a refund that its provider has not taken. The request has only its key and a signature. */
     @ActivityMethod(name = "cancel")
     CancelAnswer cancel(RefundRequest keyOnlyRequest);
 

@@ -120,7 +120,6 @@ public final class SendRules {
         onSend(NOT_APPROVED,              SendRules::lacksApproval,           "the refund awaits its approval"),
         onSend(DISPUTED,                  SendRules::isDisputed,              "the payment is disputed"),
         onSend(TRANSFER_UNAPPROVED,       SendRules::hasUnapprovedTransfer,   "it may have been paid another way"),
-        onBooks(CAPTURE_ENDED,            SendRules::isConfirmedUncollected,  "operators have confirmed that the payment was never collected"),
         onBooks(NOT_CAPTURED,             SendRules::isReportedUncollected,   "the provider says that the payment was not collected"),
         onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::unconfirmedOutflowNote),
         onBooks(OTHER_MONEY_UNCONFIRMED,  SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
@@ -374,8 +373,7 @@ public final class SendRules {
                 : null;
     }
 
-    // Only a refund that was never sent can become "cancelled". If its batch is cancelled after a send, it fails
-    // instead.
+    // The cancel of a batch makes only its unsent refunds "cancelled". After a send, a refund fails instead.
     private boolean isSentButBatchCancelled() {
         return isCancelRequested() && refund.batch() != null && refund.sent();
     }
@@ -415,16 +413,12 @@ public final class SendRules {
                         other.kind() == OutflowKind.TRANSFER && Objects.equals(other.paysRefundId(), refund.id()));
     }
 
-    private static boolean isConfirmedUncollected(SameDebt sameDebt) {
-        return sameDebt.books().outflows().stream()
-                .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED && outflow.isConfirmed());
-    }
-
     // Example: Adyen says that the capture of 80.00 has failed, and often captures them again within ten days. So the
-    // refund waits as for a bank debit, and is not failed: its caller would think that nothing is owed.
+    // refund waits as for a bank debit. Once operators confirm the loss, it exceeds what is refundable, and goes to
+    // review. It does not fail, because Adyen may still capture, and its caller would then think that nothing is owed.
     private static boolean isReportedUncollected(SameDebt sameDebt) {
-        return sameDebt.books().outflows().stream()
-                .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED && outflow.lowersBalance());
+        return sameDebt.books().outflowsAwaitingConfirmation().stream()
+                .anyMatch(outflow -> outflow.source() == ReportSource.UNCOLLECTED);
     }
 
     // An unconfirmed report that money has left the payment may be false, or about one of our own refunds. So the send
