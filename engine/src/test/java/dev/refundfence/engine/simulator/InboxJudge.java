@@ -45,6 +45,7 @@ final class InboxJudge {
                 violations.explainBy(doubt.get());
             } else if (!violations.excuse(knowledge.excuse(open.payment(), plan))
                     && !violations.excuseIf(mayHaveDismissedVanishedRefund(open.payment()), Excuse.UNCERTAIN_FAILURE)
+                    && !violations.excuseIf(mayHaveDismissedUncheckedReturn(open.payment()), Excuse.SILENT_PROVIDER)
                     && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
                 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
             }
@@ -58,6 +59,11 @@ final class InboxJudge {
     /** The provider's last word about that refund is "pending", so the next send on its payment still needs an answer. */
     private boolean mayHaveDismissedVanishedRefund(int payment) {
         return truth.hasDoubt(payment, Doubt.OPERATORS_ACT) && truth.hasPayout(payment, payout -> payout.hasVanished);
+    }
+
+    /** The provider's last answer about that refund is "paid", and the look-ups that could confirm the return's webhook got no answer. */
+    private boolean mayHaveDismissedUncheckedReturn(int payment) {
+        return truth.wasSilent && truth.hasReturn && truth.hasDoubt(payment, Doubt.OPERATORS_ACT);
     }
 
     /** For example, PayPal's reply to our 30 gives a refunded total of 60, before its list has shown the other 30. */

@@ -352,8 +352,9 @@ public final class RefundPolicy {
         Wait wait = before == null ? new Wait(reason, now) : before.afterCall(reason, now);
         // A stop for another cause than the wait's extends the time limit. Example: a refund waits for a capture, and
         // at the limit the provider is unreachable. The capture may have come meanwhile, so we keep retrying.
-        Duration grace =
-                reason == wait.cause() ? Duration.ZERO : contract.timeLimits().unknownFor();
+        Duration grace = reason == wait.cause() && !followsSettledReport(reason)
+                ? Duration.ZERO
+                : contract.timeLimits().unknownFor();
         // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
         // that risk once, for all refunds.
         if (reason != StopReason.WEBHOOK_GAP
@@ -389,6 +390,16 @@ public final class RefundPolicy {
                 && before.cause() != reason
                 && reason == wait.cause()
                 && countStopsAfterTimeLimit(wait) == 1;
+    }
+
+    /**
+     * Whether the wait was for a report that is settled now, and the provider's list lags behind. For example, two refunds wait a day until
+     * a false line is refuted. One is sent, and PayPal lists it only ten minutes later. The other has not waited a day for that list.
+     */
+    private boolean followsSettledReport(StopReason reason) {
+        return reason == StopReason.REFUNDS_UNEXPLAINED
+                && facts.unsentCallsOfCurrentWait().stream()
+                        .anyMatch(call -> call.stopReason() == StopReason.OTHER_MONEY_UNCONFIRMED);
     }
 
     /** For the backoff after a mishap of ours. Forty reads that found a debit still on its way are not forty failures. */
