@@ -29,3 +29,6 @@ WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
 -- How many lines of an operator's batch were refused after its approval, and are not marked as handled yet.
 ALTER TABLE batches ADD COLUMN unhandled_lines INT NOT NULL DEFAULT 0;
 CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
+
+-- When the rate, which the provider's 429s have lowered, is back at the limit (Slowdown); null if it was never lowered.
+ALTER TABLE provider_controls ADD COLUMN slowed_until DATETIME(6) NULL;

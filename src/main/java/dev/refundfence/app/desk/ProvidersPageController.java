@@ -75,6 +75,7 @@ class ProvidersPageController {
      * What the page shows of one provider.
      *
      * @param limit the rate limit in requests a second; null if the provider is not configured on this instance
+     * @param loweredRate the rate in requests a second while the provider's 429s keep it below the limit; else null
      * @param calls the counts of our calls to it in the last sixty minutes
      * @param onTheirWay the number of open refunds that need no operator
      * @param oldestAge how long ago we accepted the oldest of those refunds
@@ -86,6 +87,7 @@ class ProvidersPageController {
     record ProviderCard(
             ProviderControl control,
             @Nullable Double limit,
+            @Nullable Double loweredRate,
             HourlyCalls calls,
             long onTheirWay,
             Duration oldestAge,
@@ -129,6 +131,7 @@ class ProvidersPageController {
         return new ProviderCard(
                 control,
                 providers.requestsPerSecond(control),
+                providers.loweredRequestsPerSecond(control),
                 calls.stream()
                         .filter(hour -> hour.provider().equals(name) && hour.hoursAgo() == 0)
                         .findFirst()

@@ -81,6 +81,7 @@ class BacklogGauges {
         publishGauge("refund.held", keyedByTag("reason", open.held()));
         publishGauge("refund.oldest.held.age", keyedByTag("reason", open.longestHoldSeconds()));
         publishGauge("refund.provider.paused", keyedByTag("provider", pausedFlagsByProvider(open)));
+        publishGauge("refund.provider.rate.share", keyedByTag("provider", open.rateShares()));
         publishGauge("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
         publishGauge("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
         publishGauge("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
@@ -107,7 +108,7 @@ class BacklogGauges {
         return Tags.of("provider", jobs.provider(), "state", jobs.state().word());
     }
 
-    private static Map<Tags, Long> keyedByTag(String tag, Map<String, Long> counts) {
+    private static <N extends Number> Map<Tags, N> keyedByTag(String tag, Map<String, N> counts) {
         return counts.entrySet().stream()
                 .collect(Collectors.toMap(count -> Tags.of(tag, count.getKey()), Map.Entry::getValue));
     }

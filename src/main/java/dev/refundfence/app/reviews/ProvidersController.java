@@ -36,13 +36,15 @@ class ProvidersController {
      * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
      * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether
      * the database was restored from a backup; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or
-     * resumed sends, or else who set the first rate limit, and when.
+     * resumed sends, or else who set the first rate limit, and when. {@code loweredRequestsPerSecond} is the rate that applies while the
+     * provider's 429s keep it below the limit; else null.
      */
     record ControlsResponse(
             String provider,
             boolean sendsPaused,
             @Nullable String pauseReason,
             @Nullable Double requestsPerSecond,
+            @Nullable Double loweredRequestsPerSecond,
             @Nullable String account,
             @Nullable Instant heartbeatGapFrom,
             @Nullable String changedBy,
@@ -82,6 +84,7 @@ class ProvidersController {
                 now.sendsPaused(),
                 now.pauseReason(),
                 providers.requestsPerSecond(now),
+                providers.loweredRequestsPerSecond(now),
                 gateway == null ? null : gateway.account(),
                 question == null ? null : question.since(),
                 now.changedBy(),

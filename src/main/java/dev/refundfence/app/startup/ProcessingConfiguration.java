@@ -20,6 +20,7 @@ import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderType;
 import dev.refundfence.workflow.contract.RequestSigner;
 import java.util.HashMap;
 import java.util.List;
@@ -43,8 +44,14 @@ public class ProcessingConfiguration {
     public Providers providers(RefundsProperties properties, PermitBalances balances, ProviderCallObserver observer) {
         Map<String, ProviderGateway> gateways = new HashMap<>();
         properties.enabledProviders().forEach((name, provider) -> {
-            ProviderGateway gateway =
-                    provider.installedType().open(provider.settings().withOnRequest(() -> balances.charge(name)));
+            ProviderType type = provider.installedType();
+            ProviderGateway gateway = type.open(provider.settings()
+                    .withOnRequest(() -> balances.charge(name))
+                    .withOnReply(reply -> {
+                        if (type.isRateLimited(reply)) {
+                            balances.countRefusal(name);
+                        }
+                    }));
             gateways.put(name, observer.observe(name, gateway));
         });
         return new Providers(gateways);

@@ -8,7 +8,10 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.fake.FakeProvider;
 import io.micrometer.observation.ObservationRegistry;
+import java.io.IOException;
+import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,5 +50,40 @@ class RequestChargingTest {
         }
 
         assertThat(scene.admissions.admitDueWork()).hasSize(admitted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"stripe, true", "stripe, false", "mollie, true"})
+    void refusal_of_any_request_for_the_rate_limit_is_stored_for_all_instances(String type, boolean refused)
+            throws IOException {
+        try (FakeProvider fake = FakeProvider.start(type)) {
+            // Named ledger, which is the scene's provider.
+            Map<String, String> settings = new HashMap<>(Map.of(
+                    "refunds.db.url",
+                    "jdbc:mysql://h:3306/refunds",
+                    "refunds.db.user",
+                    "app",
+                    "refunds.providers.ledger.type",
+                    type,
+                    "refunds.providers.ledger.base-url",
+                    fake.address().toString()));
+            fake.settings().forEach((key, value) -> settings.put("refunds.providers.ledger." + key, value));
+            RefundsProperties properties = new Binder(new MapConfigurationPropertySource(settings))
+                    .bind("refunds", RefundsProperties.class)
+                    .get();
+            fake.refuseAsTooMany(request -> refused);
+
+            new ProcessingConfiguration()
+                    .providers(properties, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP))
+                    .get("ledger")
+                    .find("re_1", fake.paymentId(1));
+            scene.admissions.admitDueWork();
+
+            assertThat(SharedTables.SQL
+                            .sql("SELECT COUNT(slowed_until) = 1 FROM provider_controls")
+                            .query(Boolean.class)
+                            .single())
+                    .isEqualTo(refused);
+        }
     }
 }

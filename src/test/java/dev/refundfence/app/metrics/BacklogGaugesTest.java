@@ -118,6 +118,18 @@ class BacklogGaugesTest {
     }
 
     @Test
+    void a_lowered_rate_is_shown_as_a_share_of_the_limit() {
+        scene.sql
+                .sql("INSERT INTO provider_controls (provider, changed_by, changed_at, slowed_until)"
+                        + " VALUES ('ledger', 'test', '1970-01-01', UTC_TIMESTAMP(6) + INTERVAL 3 MINUTE)")
+                .update();
+
+        gauges.refresh();
+
+        assertThat(value("refund.provider.rate.share", "provider", "ledger")).isBetween(1 / 64.0, 0.99);
+    }
+
+    @Test
     void orphans_dead_events_and_pauses_are_shown() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)

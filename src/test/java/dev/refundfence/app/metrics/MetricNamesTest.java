@@ -87,6 +87,7 @@ class MetricNamesTest {
                                 Map.of(),
                                 Map.of("approval", 0L),
                                 Map.of("approval", 0L),
+                                Map.of("ledger", 0.5),
                                 new Alerts(
                                         Map.of(),
                                         0,

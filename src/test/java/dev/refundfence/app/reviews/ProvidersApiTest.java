@@ -96,6 +96,21 @@ class ProvidersApiTest {
     }
 
     @Test
+    void lowered_rate_is_shown_beside_the_limit() {
+        assertThat(put("ann", "{\"requests_per_second\":25,\"reason\":\"their limit\"}")
+                        .body()
+                        .toString())
+                .doesNotContain("lowered");
+
+        fixture.sql
+                .sql("UPDATE provider_controls SET slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR")
+                .update();
+
+        assertThat(fixture.as("vera").get(LEDGER).body().toString())
+                .contains("\"requests_per_second\":25", "\"lowered_requests_per_second\":0.25");
+    }
+
+    @Test
     void rate_limit_is_stored_and_shown() {
         assertThat(put("ann", "{\"requests_per_second\":12.5,\"reason\":\"their limit\"}")
                         .body()

@@ -3,6 +3,9 @@ package dev.refundfence.engine.calls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.provider.ProviderGateway;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +37,16 @@ public final class Providers {
             return control.requestsPerSecond();
         }
         return gateway.contract().httpLimits().requestsPerSecond();
+    }
+
+    /** The rate in requests a second, while the provider's 429s keep it below the limit; else null. Rounded down to two digits. */
+    public @Nullable Double loweredRequestsPerSecond(ProviderControl control) {
+        Double limit = requestsPerSecond(control);
+        return limit == null || control.slowdown().rate(limit) >= limit
+                ? null
+                : BigDecimal.valueOf(control.slowdown().rate(limit))
+                        .round(new MathContext(2, RoundingMode.DOWN))
+                        .doubleValue();
     }
 
     /**

@@ -9,6 +9,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.Jobs;
@@ -77,6 +78,7 @@ public final class Admissions implements Claims.RateLimiter {
             .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
 
     private final Transactions transactions;
+    private final ProviderControls controls;
     private final PermitBalances balances;
     private final Duration admissionTimeout;
     private final BooleanSupplier databaseAllowsSends;
@@ -128,6 +130,7 @@ public final class Admissions implements Claims.RateLimiter {
             Duration admissionTimeout,
             BooleanSupplier databaseAllowsSends) {
         this.transactions = transactions;
+        this.controls = new ProviderControls(transactions);
         this.balances = balances;
         this.admissionTimeout = admissionTimeout;
         this.databaseAllowsSends = databaseAllowsSends;
@@ -159,6 +162,7 @@ public final class Admissions implements Claims.RateLimiter {
             Instant now,
             Instant permitsUsedUntil,
             @Nullable Double perSecond,
+            @Nullable Instant slowedUntil,
             boolean paused,
             boolean lockedOut) {}
 
@@ -209,6 +213,7 @@ public final class Admissions implements Claims.RateLimiter {
                         DatabaseClock.NOW,
                         PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
                         PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
+                        PROVIDER_CONTROLS.SLOWED_UNTIL,
                         DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
                         DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
                 .from(PROVIDER_RATE_LIMITS)
@@ -285,8 +290,7 @@ public final class Admissions implements Claims.RateLimiter {
 
         List<Work> run() {
             double heldPermits = balances.balanceOf(name);
-            double perSecond = Objects.requireNonNullElse(
-                    limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
+            double perSecond = lowerRateForRefusals();
             double reserve = LOCAL_RESERVE_SECONDS * perSecond;
             TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
@@ -312,6 +316,17 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
             return selection.admitted;
+        }
+
+        /** Stores the refusals that this instance has had since its last round, and returns the rate in requests a second. */
+        private double lowerRateForRefusals() {
+            double fullRate = Objects.requireNonNullElse(
+                    limit.perSecond(), provider.account.contract().httpLimits().requestsPerSecond());
+            int refusals = balances.takeRefusals(name);
+            Slowdown slowdown = refusals == 0
+                    ? Slowdown.restore(limit.slowedUntil(), limit.now())
+                    : controls.slowDown(name, refusals, fullRate);
+            return slowdown.rate(fullRate);
         }
 
         /**

@@ -22,7 +22,7 @@ public record PaymentReadQuota(Transactions transactions) {
      * Reserves the HTTP requests of one payment query, and returns how long to wait before making them. Empty, and nothing is reserved, if
      * that would be longer than {@code longestWait}.
      *
-     * @param requestsPerSecond the provider's whole rate limit
+     * @param requestsPerSecond the provider's whole rate limit, as far as its 429s have not lowered it
      */
     public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
         String name = provider + "/reads";

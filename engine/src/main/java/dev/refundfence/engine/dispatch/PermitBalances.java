@@ -2,6 +2,7 @@ package dev.refundfence.engine.dispatch;
 
 import dev.refundfence.refund.Permits;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class PermitBalances {
 
     private final Map<String, Double> balances = new ConcurrentHashMap<>();
+    private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, because a test runs several applications in one process.
     private final ThreadLocal<@Nullable Permits> reservedForThisThread = new ThreadLocal<>();
@@ -45,6 +47,16 @@ public final class PermitBalances {
 
     public void returnPermits(Permits permits) {
         add(permits.provider(), permits.count());
+    }
+
+    /** Notes that the provider has refused a request for its rate limit. {@link Admissions} then lowers the rate of all instances. */
+    public void countRefusal(String provider) {
+        refusals.merge(provider, 1, Integer::sum);
+    }
+
+    /** How many refusals were counted since the last call. */
+    int takeRefusals(String provider) {
+        return Objects.requireNonNullElse(refusals.remove(provider), 0);
     }
 
     boolean tryToTake(Permits permits) {

@@ -3,13 +3,13 @@ package dev.refundfence.engine.dispatch;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.sql.TransactionResult;
@@ -20,16 +20,15 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Query;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, and
- * the last top-up of the merchant's balance. The pause is read before every send, so it stops each send that has not begun. Operators'
- * changes go to the audit log. Thread-safe.
+ * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, how
+ * far its 429s have lowered our rate, and the last top-up of the merchant's balance. The pause is read before every send, so it stops each
+ * send that has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public record ProviderControls(Transactions transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
@@ -43,6 +42,7 @@ public record ProviderControls(Transactions transactions) {
      * @param changedBy who last paused or resumed sends, or else who made the first change; null if never changed
      * @param changedAt when that was. A request to resume must repeat this time, so that it lifts only the pause that the operator saw;
      *     null if never changed
+     * @param slowdown how far the provider's 429s have lowered our rate, at the time of reading
      */
     public record ProviderControl(
             String provider,
@@ -50,9 +50,10 @@ public record ProviderControls(Transactions transactions) {
             @Nullable String pauseReason,
             @Nullable Double requestsPerSecond,
             @Nullable String changedBy,
-            @Nullable Instant changedAt) {
+            @Nullable Instant changedAt,
+            Slowdown slowdown) {
         static ProviderControl untouched(String provider) {
-            return new ProviderControl(provider, false, null, null, null, null);
+            return new ProviderControl(provider, false, null, null, null, null, Slowdown.NONE);
         }
 
         /** Whether sends were paused anew after an operator saw the controls with {@code seen} as their {@code changedAt}. */
@@ -98,7 +99,7 @@ public record ProviderControls(Transactions transactions) {
     public static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
         ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
-        if (resumes && row.into(ProviderControl.class).hasUnseenPause(change.seenChangedAt())) {
+        if (resumes && toControl(sql, row).hasUnseenPause(change.seenChangedAt())) {
             return null;
         }
         if (Boolean.TRUE.equals(change.sendsPaused())) {
@@ -115,6 +116,8 @@ public record ProviderControls(Transactions transactions) {
             String detail = provider + ", " + rate.stripTrailingZeros().toPlainString() + " requests a second";
             audit(sql, Kind.SET_RATE_LIMIT, detail, by);
             row.setRequestsPerSecond(rate);
+            // The slowdown is a share of the old limit, and would make a lower limit lower still.
+            row.setSlowedUntil(null);
         }
         row.update();
         // Read again, because the column rounds the rate.
@@ -158,23 +161,30 @@ public record ProviderControls(Transactions transactions) {
      */
     public void recordLockOut(String provider, Duration length) {
         transactions.write(sql -> {
+            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
             Instant until = DatabaseClock.read(sql).plus(length);
-            // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time
-            // limits of waiting refunds.
-            Query insert = sql.insertInto(PROVIDER_CONTROLS)
-                    .set(PROVIDER_CONTROLS.PROVIDER, provider)
-                    .set(PROVIDER_CONTROLS.CHANGED_BY, Transitions.SYSTEM_ACTOR)
-                    .set(PROVIDER_CONTROLS.CHANGED_AT, Instant.EPOCH)
-                    .set(PROVIDER_CONTROLS.LOCKED_UNTIL, until);
-            Field<Instant> stored = PROVIDER_CONTROLS.LOCKED_UNTIL;
-            return Inserts.orUpdate(
-                    sql, insert, stored, DSL.when(stored.gt(until), stored).otherwise(DSL.val(until, stored)));
+            if (row.getLockedUntil() == null || row.getLockedUntil().isBefore(until)) {
+                row.setLockedUntil(until);
+            }
+            return row.update();
         });
         // The runbook finds this line by its first word.
         LOG.error(
                 "locked_out: {} takes no call for {} minutes; lower its requests-per-second",
                 provider,
                 length.toMinutes());
+    }
+
+    /** Lowers the rate of all instances for that many refusals. {@code limit}: the provider's rate limit, in requests a second. */
+    Slowdown slowDown(String provider, int refusals, double limit) {
+        return transactions.writeHousekeeping(sql -> {
+            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
+            Instant now = DatabaseClock.read(sql);
+            Slowdown slowdown = Slowdown.restore(row.getSlowedUntil(), now).afterRefusals(refusals, limit);
+            row.setSlowedUntil(now.plus(slowdown.left()));
+            row.update();
+            return slowdown;
+        });
     }
 
     public Duration lockOutLeft(String provider) {
@@ -184,10 +194,22 @@ public record ProviderControls(Transactions transactions) {
     }
 
     private static ProviderControlsRecord lockOrCreateRow(DSLContext sql, String provider, AuditInfo by) {
+        return lockOrCreateRow(sql, provider, by.operator(), DatabaseClock.NOW);
+    }
+
+    // A new row is dated 1970, because a recent changed_at would look like a resume, which restarts the time limits of
+    // waiting refunds.
+    private static ProviderControlsRecord lockOrCreateUnchangedRow(DSLContext sql, String provider) {
+        return lockOrCreateRow(
+                sql, provider, Transitions.SYSTEM_ACTOR, DSL.val(Instant.EPOCH, PROVIDER_CONTROLS.CHANGED_AT));
+    }
+
+    private static ProviderControlsRecord lockOrCreateRow(
+            DSLContext sql, String provider, String changedBy, Field<Instant> changedAt) {
         var insert = sql.insertInto(PROVIDER_CONTROLS)
                 .set(PROVIDER_CONTROLS.PROVIDER, provider)
-                .set(PROVIDER_CONTROLS.CHANGED_BY, by.operator())
-                .set(PROVIDER_CONTROLS.CHANGED_AT, DatabaseClock.NOW);
+                .set(PROVIDER_CONTROLS.CHANGED_BY, changedBy)
+                .set(PROVIDER_CONTROLS.CHANGED_AT, changedAt);
         // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
         sql.execute("{0} ON DUPLICATE KEY UPDATE provider = provider", insert);
         return sql.selectFrom(PROVIDER_CONTROLS)
@@ -205,6 +227,19 @@ public record ProviderControls(Transactions transactions) {
 
     private static ProviderControl read(DSLContext sql, String provider) {
         ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
-        return row == null ? ProviderControl.untouched(provider) : row.into(ProviderControl.class);
+        return row == null ? ProviderControl.untouched(provider) : toControl(sql, row);
+    }
+
+    private static ProviderControl toControl(DSLContext sql, ProviderControlsRecord row) {
+        BigDecimal limit = row.getRequestsPerSecond();
+        boolean wasChanged = row.getSendsPaused() || row.getChangedAt().isAfter(Instant.EPOCH);
+        return new ProviderControl(
+                row.getProvider(),
+                row.getSendsPaused(),
+                row.getPauseReason(),
+                limit == null ? null : limit.doubleValue(),
+                wasChanged ? row.getChangedBy() : null,
+                wasChanged ? row.getChangedAt() : null,
+                Slowdown.restore(row.getSlowedUntil(), DatabaseClock.read(sql)));
     }
 }

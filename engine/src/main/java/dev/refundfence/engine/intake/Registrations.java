@@ -474,7 +474,9 @@ public final class Registrations {
     private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
         Semaphore slots =
                 callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
-        double requestsPerSecond = Objects.requireNonNull(providers.requestsPerSecond(controls.get(providerName)));
+        ProviderControls.ProviderControl control = controls.get(providerName);
+        double requestsPerSecond =
+                control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
         try {
             if (controls.lockOutLeft(providerName).isPositive()
                     || !slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {

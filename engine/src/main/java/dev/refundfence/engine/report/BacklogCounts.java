@@ -8,6 +8,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
@@ -65,6 +66,7 @@ public record BacklogCounts(Transactions transactions) {
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, that is wait without a time limit for something like an approval, by cause
      * @param longestHoldSeconds by cause, the longest present hold in seconds, or zero
+     * @param rateShares for each provider whose 429s have lowered our rate, the share of its limit that we use, from 0 to 1
      */
     public record Backlog(
             List<JobCount> jobs,
@@ -72,6 +74,7 @@ public record BacklogCounts(Transactions transactions) {
             Map<String, Long> reviews,
             Map<String, Long> held,
             Map<String, Long> longestHoldSeconds,
+            Map<String, Double> rateShares,
             Alerts alerts) {
         /**
          * The open refunds of one provider in one state. A count of {@link BacklogCounts#MAX_COUNTED_JOBS} stands for that many or more.
@@ -87,6 +90,7 @@ public record BacklogCounts(Transactions transactions) {
                 countReviewsByReason(sql),
                 aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
                 aggregateHeld(sql, LONGEST_WAIT_SECONDS, 1),
+                rateShares(sql),
                 alerts(sql)));
     }
 
@@ -233,6 +237,15 @@ public record BacklogCounts(Transactions transactions) {
                 .fetchMap(REFUND_JOBS.WAITS_FOR, aggregate);
         return Stream.of(HoldReason.values())
                 .collect(Collectors.toMap(HoldReason::word, hold -> byCause.getOrDefault(new WaitsFor.Held(hold), 0L)));
+    }
+
+    private static Map<String, Double> rateShares(DSLContext sql) {
+        return sql.select(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SLOWED_UNTIL, DatabaseClock.NOW)
+                .from(PROVIDER_CONTROLS)
+                .where(PROVIDER_CONTROLS.SLOWED_UNTIL.gt(DatabaseClock.NOW))
+                .fetchMap(
+                        PROVIDER_CONTROLS.PROVIDER,
+                        row -> Slowdown.restore(row.value2(), row.value3()).share());
     }
 
     private static Alerts alerts(DSLContext sql) {

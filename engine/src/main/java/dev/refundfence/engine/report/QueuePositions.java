@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -86,9 +87,11 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
             return null;
         }
         BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();
-        double perSecond =
-                setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
+        double limit = setByOperator == null ? contract.httpLimits().requestsPerSecond() : setByOperator.doubleValue();
+        Instant now = DatabaseClock.read(sql);
+        double perSecond = Slowdown.restore(controls == null ? null : controls.getSlowedUntil(), now)
+                .rate(limit);
         long seconds = Math.round(position * contract.requestsPerSend() / perSecond);
-        return DatabaseClock.read(sql).plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
+        return now.plusSeconds(seconds).truncatedTo(ChronoUnit.SECONDS);
     }
 }

@@ -19,6 +19,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.DailyLimits;
@@ -127,6 +128,38 @@ class AdmissionsTest {
         others.forEach(other -> admitted.addAll(other.admitDueWork()));
 
         assertThat(admitted).hasSize(1);
+    }
+
+    @Test
+    void refusals_at_one_instance_lower_the_rate_of_all_until_it_has_risen_again() {
+        limit(10);
+        accept("shop", "single", 8, false);
+        var refused = new PermitBalances();
+        IntStream.range(0, 100).forEach(n -> refused.countRefusal(LEDGER));
+        instance(store.transactions, refused).admitDueWork().forEach(this::claim);
+
+        timePasses();
+        assertThat(admitted()).hasSize(1).allSatisfy(this::claim);
+
+        store.rows.execute("UPDATE provider_controls SET slowed_until = slowed_until - INTERVAL 3 MINUTE");
+        timePasses();
+        assertThat(admitted())
+                .as("a full bucket of three permits, and one on credit")
+                .hasSize(4);
+    }
+
+    @Test
+    void a_slowdown_is_nobodys_change_and_ends_when_an_operator_sets_the_limit() {
+        var controls = new ProviderControls(store.transactions);
+        IntStream.range(0, 1_000).forEach(n -> balances.countRefusal(LEDGER));
+        admissions.admitDueWork();
+        assertThat(controls.get(LEDGER).slowdown().share()).isLessThan(1);
+        assertThat(controls.get(LEDGER).changedAt()).isNull();
+
+        ProviderControl changed = controls.change(
+                LEDGER, new ProviderControl.Change(null, 2.0, null), new ProviderControl.AuditInfo("ann", "a sale"));
+
+        assertThat(changed.slowdown().rate(2)).isEqualTo(2);
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
  * @param values all settings as text, by key; read them with {@link #get}
  * @param onRequest runs on the calling thread before each request of a client from {@link #newHttpClient}, to count that request towards
  *     the rate limit
+ * @param onReply gets each complete reply of such a client, on the calling thread, to notice refusals for the rate limit
  */
 public record ProviderSettings(
         URI baseUrl,
@@ -25,7 +27,8 @@ public record ProviderSettings(
         ProviderContract contract,
         List<String> webhookSecrets,
         Map<String, String> values,
-        Runnable onRequest) {
+        Runnable onRequest,
+        Consumer<HttpResult.Replied> onReply) {
 
     /** The value of {@code account} if that setting is missing. */
     public static final String NO_ACCOUNT = "default";
@@ -56,12 +59,17 @@ public record ProviderSettings(
             ProviderContract contract,
             List<String> webhookSecrets,
             Map<String, String> values) {
-        this(baseUrl, account, contract, webhookSecrets, values, () -> {});
+        this(baseUrl, account, contract, webhookSecrets, values, () -> {}, reply -> {});
     }
 
     /** A copy that runs {@code onRequest}, which must not block, before each HTTP request, to count it towards the rate limit. */
     public ProviderSettings withOnRequest(Runnable onRequest) {
-        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest);
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onReply);
+    }
+
+    /** A copy that passes each complete reply to {@code onReply}, which must neither block nor throw. */
+    public ProviderSettings withOnReply(Consumer<HttpResult.Replied> onReply) {
+        return new ProviderSettings(baseUrl, account, contract, webhookSecrets, values, onRequest, onReply);
     }
 
     /** The value of a setting such as {@code api-key}, also if it is spelt {@code API_KEY}; empty if it is not set. */
@@ -102,7 +110,11 @@ public record ProviderSettings(
     /** A new client with the contract's time-outs, for replies of up to that many bytes. Its requests count towards the rate limit. */
     public SingleAttemptHttpClient newHttpClient(int maxBodyBytes) {
         return new SingleAttemptHttpClient(
-                contract.httpLimits().connectTimeout(), contract.httpLimits().readTimeout(), maxBodyBytes, onRequest);
+                contract.httpLimits().connectTimeout(),
+                contract.httpLimits().readTimeout(),
+                maxBodyBytes,
+                onRequest,
+                onReply);
     }
 
     // Ignores case and separators, because an environment variable has an underscore for both a hyphen and a dot.

@@ -35,6 +35,14 @@ public interface ProviderType {
         return false;
     }
 
+    /**
+     * Whether this reply, to any request, says that the account makes too many requests. The application then lowers its rate for a while.
+     * A refusal that is about one payment does not count. The answer decides nothing about a refund. Must not throw.
+     */
+    default boolean isRateLimited(HttpResult.Replied reply) {
+        return reply.status() == 429;
+    }
+
     /** Makes the adapter from valid settings. It must not use the network yet. */
     ProviderGateway open(ProviderSettings settings);
 

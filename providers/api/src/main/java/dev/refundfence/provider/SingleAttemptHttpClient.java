@@ -29,6 +29,7 @@ import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,10 +46,17 @@ public final class SingleAttemptHttpClient {
     private final Duration readTimeout;
     private final int maxBodyBytes;
     private final Runnable onRequest;
+    private final Consumer<Replied> onReply;
 
     /** Adapters get an instance from {@link ProviderSettings#newHttpClient}. */
-    SingleAttemptHttpClient(Duration connectTimeout, Duration readTimeout, int maxBodyBytes, Runnable onRequest) {
+    SingleAttemptHttpClient(
+            Duration connectTimeout,
+            Duration readTimeout,
+            int maxBodyBytes,
+            Runnable onRequest,
+            Consumer<Replied> onReply) {
         this.onRequest = onRequest;
+        this.onReply = onReply;
         this.connectTimeout = connectTimeout;
         this.readTimeout = readTimeout;
         this.maxBodyBytes = maxBodyBytes;
@@ -78,7 +86,9 @@ public final class SingleAttemptHttpClient {
             response.headers()
                     .map()
                     .forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values.getFirst()));
-            return new Replied(response.statusCode(), headers, text);
+            var replied = new Replied(response.statusCode(), headers, text);
+            onReply.accept(replied);
+            return replied;
         } catch (TimeoutException late) {
             return abort(reply, onceBody, "connect_timeout", "read_timeout");
         } catch (InterruptedException stopped) {

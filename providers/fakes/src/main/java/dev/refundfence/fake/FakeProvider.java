@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private volatile Consumer<String> refundRequestListener = payment -> {};
     private volatile BiConsumer<Request, Reply> exchangeListener = (request, reply) -> {};
     private @Nullable URI webhookUrl;
+    private volatile Predicate<Request> isOverRateLimit = request -> false;
 
     FakeProvider(StatusNames statusNames, Duration idempotencyKeyLifetime) throws IOException {
         super(statusNames);
@@ -222,6 +224,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** Sets a listener that receives the payment of each refund request before the request is evaluated. */
     public void beforeRefunding(Consumer<String> listener) {
         refundRequestListener = listener;
+    }
+
+    /** From now on, each request for which {@code isOverLimit} is true gets the provider's error for its rate limit. */
+    public void refuseAsTooMany(Predicate<Request> isOverLimit) {
+        isOverRateLimit = isOverLimit;
     }
 
     public void observeRequestsAndReplies(BiConsumer<Request, Reply> listener) {
@@ -358,6 +365,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         }
         if (!isAuthenticated(request)) {
             return error(CommonError.UNAUTHENTICATED);
+        }
+        if (isOverRateLimit.test(request)) {
+            return error(CommonError.RATE_LIMITED);
         }
         RefundRequest send = parseRefundRequest(request);
         if (send != null) {

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.stripe;
 
+import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.WebhookReader;
@@ -40,6 +41,11 @@ public final class StripeProvider extends BuiltInProvider {
     @Override
     public boolean supportsLabels() {
         return true;
+    }
+
+    @Override
+    public boolean isRateLimited(HttpResult.Replied reply) {
+        return StripeReplies.isRateLimited(reply);
     }
 
     @Override

@@ -208,6 +208,16 @@ final class StripeReplies {
         };
     }
 
+    /** A lock time-out is also a 429, but is about one payment. Older API versions report a rate limit as 400. */
+    static boolean isRateLimited(Replied reply) {
+        return switch (reply.status()) {
+            case 429 ->
+                !StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("lock_timeout");
+            case 400 -> StripeRefusals.errorCode(StripeBody.parse(reply.body())).equals("rate_limit");
+            default -> false;
+        };
+    }
+
     /** Whether Stripe wrote the error. A proxy's error proves nothing, because the proxy may have forwarded the request. */
     static boolean hasStripeErrorType(StripeBody body) {
         return STRIPE_ERROR_TYPES.contains(body.string("error", "type"));

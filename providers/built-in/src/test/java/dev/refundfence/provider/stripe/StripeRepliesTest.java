@@ -180,6 +180,21 @@ class StripeRepliesTest {
         assertThat(lookedUp(status, error(type, code, "charge"))).isInstanceOf(Unknown.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "429, rate_limit, true",
+        "429, '', true",
+        "400, rate_limit, true",
+        "429, lock_timeout, false",
+        "400, charge_already_refunded, false",
+        "503, '', false"
+    })
+    void only_a_refusal_for_the_accounts_rate_limit_lowers_our_rate(int status, String code, boolean lowers) {
+        var reply = new Replied(status, Map.of(), error("invalid_request_error", code, ""));
+
+        assertThat(new StripeProvider().isRateLimited(reply)).isEqualTo(lowers);
+    }
+
     @Test
     void a_request_rejected_before_processing_was_not_sent() {
         Replied limited =

@@ -1,0 +1,56 @@
+package dev.refundfence.engine.dispatch.rules;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far a provider's refusals for its rate limit (HTTP 429) have lowered our rate. For example, our limit is 25 requests a second, and
+ * the shop's checkout leaves us two. Each refusal takes half a request a second off the rate, so after 46 refusals it is two. Meanwhile the
+ * rate doubles every 30 seconds, so it is back at 25 about two minutes after the last refusal.
+ *
+ * <p>The two balance where about one request in twenty is refused. A smaller share of refusals, or a single one, hardly slows us down.
+ * The database stores only the time at which the rate is back at the limit. Immutable.
+ *
+ * @param left how long the rate needs to rise to the limit; zero if it is not lowered
+ */
+public record Slowdown(Duration left) {
+
+    public static final Slowdown NONE = new Slowdown(Duration.ZERO);
+
+    private static final double DOUBLING_MICROS = 30e6;
+
+    // In requests a second. Requests beyond the provider's limit are all refused, so the excess shrinks by about two
+    // fifths each second. A larger step would overshoot, because some requests are already under way.
+    private static final double STEP_PER_REFUSAL = 0.5;
+    // At a low rate, one refusal takes at most this share of it.
+    private static final double MAX_STEP_SHARE = 0.25;
+    // In requests a second. Bounds the time to recover from an hour in which every request was refused.
+    private static final double MIN_RATE = 0.25;
+
+    /** The slowdown at {@code now}, if the rate is back at the limit at {@code until}; null means that it was never lowered. */
+    public static Slowdown restore(@Nullable Instant until, Instant now) {
+        return until == null || !until.isAfter(now) ? NONE : new Slowdown(Duration.between(now, until));
+    }
+
+    /** The share of the limit that may be used: 1 if the rate is not lowered. */
+    public double share() {
+        return Math.pow(2, -left.dividedBy(ChronoUnit.MICROS.getDuration()) / DOUBLING_MICROS);
+    }
+
+    /** The rate that applies now, for this limit. Both are in requests a second, and more than zero. */
+    public double rate(double limit) {
+        return Math.max(limit * share(), Math.min(limit, MIN_RATE));
+    }
+
+    /** The slowdown after that many more refusals, for a {@code limit} in requests a second. */
+    public Slowdown afterRefusals(int refusals, double limit) {
+        double rate = rate(limit);
+        for (int n = 0; n < refusals; n++) {
+            rate -= Math.min(STEP_PER_REFUSAL, MAX_STEP_SHARE * rate);
+        }
+        double doublings = Math.log(limit / Math.max(rate, Math.min(limit, MIN_RATE))) / Math.log(2);
+        return new Slowdown(Duration.of(Math.round(doublings * DOUBLING_MICROS), ChronoUnit.MICROS));
+    }
+}
