@@ -44,9 +44,9 @@ public final class StripeContract {
 
     private static final Duration MAX_UNKNOWN_TIME = Duration.ofDays(1);
 
-    // 12 requests a second are half of one endpoint's rate limit, because the merchant's other systems use the same
-    // account.
-    private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 12);
+    // A live account has 25 requests a second for each endpoint, and our read and our send use different ones. We take
+    // half of those 50, because the merchant's other systems use the same account. A sandbox has 25 in all.
+    private static final HttpLimits HTTP_LIMITS = new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 25);
 
     // The three booleans, in order: a webhook is no proof, because they arrive late, twice and in any order. Partial
     // refunds are possible. The payment is read before each send, to check its currency, which a refund request does
