@@ -32,3 +32,11 @@ CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
 
 -- When the rate, which the provider's 429s have lowered, is back at the limit (Slowdown); null if it was never lowered.
 ALTER TABLE provider_controls ADD COLUMN slowed_until DATETIME(6) NULL;
+
+-- The circuit breaker (CircuitBreaker). Since when first sends wait; null while it is closed.
+ALTER TABLE provider_controls ADD COLUMN breaker_opened_at DATETIME(6) NULL;
+ALTER TABLE provider_controls ADD COLUMN breaker_failed_probes INT NOT NULL DEFAULT 0;
+-- When the next probe is due, or else when the latest was admitted; null if the breaker never opened.
+ALTER TABLE provider_controls ADD COLUMN breaker_probe_at DATETIME(6) NULL;
+-- The refund whose send is the probe, until its result is known.
+ALTER TABLE provider_controls ADD COLUMN breaker_probe_job_id BIGINT NULL;

@@ -37,7 +37,8 @@ class ProvidersController {
      * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether
      * the database was restored from a backup; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or
      * resumed sends, or else who set the first rate limit, and when. {@code loweredRequestsPerSecond} is the rate that applies while the
-     * provider's 429s keep it below the limit; else null.
+     * provider's 429s keep it below the limit; else null. {@code breakerOpenedAt} is since when first sends wait because several in a row
+     * got no answer; null if they do not.
      */
     record ControlsResponse(
             String provider,
@@ -45,6 +46,7 @@ class ProvidersController {
             @Nullable String pauseReason,
             @Nullable Double requestsPerSecond,
             @Nullable Double loweredRequestsPerSecond,
+            @Nullable Instant breakerOpenedAt,
             @Nullable String account,
             @Nullable Instant heartbeatGapFrom,
             @Nullable String changedBy,
@@ -85,6 +87,7 @@ class ProvidersController {
                 now.pauseReason(),
                 providers.requestsPerSecond(now),
                 providers.loweredRequestsPerSecond(now),
+                now.breakerOpenedAt(),
                 gateway == null ? null : gateway.account(),
                 question == null ? null : question.since(),
                 now.changedBy(),

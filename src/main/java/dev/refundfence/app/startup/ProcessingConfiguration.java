@@ -15,6 +15,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -32,6 +33,7 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({
     PermitBalances.class,
+    UnansweredSends.class,
     SignedRequestHandler.class,
     WorkerSteps.class,
     RefundActivitiesImpl.class,
@@ -58,8 +60,13 @@ public class ProcessingConfiguration {
     }
 
     @Bean
-    ProviderCall providerCall(FencedCalls calls, Providers providers, ProviderControls controls, EvidenceInbox inbox) {
-        return new ProviderCall(calls, providers, controls, inbox, System::nanoTime);
+    ProviderCall providerCall(
+            FencedCalls calls,
+            Providers providers,
+            ProviderControls controls,
+            EvidenceInbox inbox,
+            UnansweredSends unansweredSends) {
+        return new ProviderCall(calls, providers, controls, inbox, System::nanoTime, unansweredSends);
     }
 
     @Bean

@@ -1,6 +1,8 @@
 package dev.refundfence.app.run;
 
 import dev.refundfence.app.Application;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.UnansweredSends;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -9,12 +11,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.springframework.boot.test.context.SpringBootContextLoader;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -54,7 +58,18 @@ import org.springframework.web.context.support.StandardServletEnvironment;
     }
 
     /** Spring would start the application only after a class's {@code @BeforeAll} methods, which already call it. */
-    final class Ready implements BeforeAllCallback {
+    final class Ready implements BeforeAllCallback, BeforeEachCallback {
+        /** Many tests lose one reply each. Five such tests in a row are no outage, and no test may slow the next one down. */
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            ApplicationContext application = SpringExtension.getApplicationContext(context);
+            application.getBean(UnansweredSends.class).forget();
+            application
+                    .getBean(Transactions.class)
+                    .writeHousekeeping(sql -> sql.execute("UPDATE provider_controls SET breaker_opened_at = NULL,"
+                            + " breaker_probe_at = NULL, breaker_probe_job_id = NULL, slowed_until = NULL"));
+        }
+
         @Override
         public void beforeAll(ExtensionContext context) {
             SpringExtension.getApplicationContext(context);

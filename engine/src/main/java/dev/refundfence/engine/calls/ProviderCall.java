@@ -3,6 +3,7 @@ package dev.refundfence.engine.calls;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.SendRules;
@@ -49,6 +50,7 @@ public final class ProviderCall {
     private final ProviderControls controls;
     private final EvidenceInbox inbox;
     private final LongSupplier nanoClock;
+    private final UnansweredSends unansweredSends;
     private final Map<Fence, Runnable> unstoredResults = new ConcurrentHashMap<>();
 
     /** {@code nanoClock}: monotonic, as {@link System#nanoTime}. */
@@ -58,6 +60,18 @@ public final class ProviderCall {
             ProviderControls controls,
             EvidenceInbox inbox,
             LongSupplier nanoClock) {
+        this(calls, providers, controls, inbox, nanoClock, new UnansweredSends());
+    }
+
+    /** The same, with the count of unanswered sends that opens a provider's circuit breaker. */
+    public ProviderCall(
+            FencedCalls calls,
+            Providers providers,
+            ProviderControls controls,
+            EvidenceInbox inbox,
+            LongSupplier nanoClock,
+            UnansweredSends unansweredSends) {
+        this.unansweredSends = unansweredSends;
         this.calls = calls;
         this.providers = providers;
         this.controls = controls;
@@ -83,9 +97,13 @@ public final class ProviderCall {
                 throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
             case Begun(SendRequest send, SendContext sending) -> {
+                long number = unansweredSends.begin();
                 ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
-                unstoredResults.put(fence, () -> storeResultAndApplyPauses(send, fence, kind, result));
+                boolean opensBreaker = kind == NextAction.SEND
+                        && unansweredSends.completesRun(
+                                send.provider(), send.providerPaymentId(), number, result.outcome());
+                unstoredResults.put(fence, () -> storeResultAndApplyPauses(send, fence, kind, result, opensBreaker));
                 if (!tryToStore(fence)) {
                     Thread.ofVirtual().name("store-call-result").start(() -> retryUntilStored(fence));
                 }
@@ -182,7 +200,8 @@ public final class ProviderCall {
         };
     }
 
-    private void storeResultAndApplyPauses(SendRequest send, Fence fence, NextAction kind, ProviderResult received) {
+    private void storeResultAndApplyPauses(
+            SendRequest send, Fence fence, NextAction kind, ProviderResult received, boolean opensBreaker) {
         var result = new CallResult(send.key(), fence, kind, received.outcome(), received.reply());
         String provider = send.provider();
         // First store any other refunds of the payment that the reply lists. Once the outcome "not found" is stored,
@@ -199,6 +218,9 @@ public final class ProviderCall {
         Duration lockOut = received.lockOut();
         if (lockOut != null) {
             controls.recordLockOut(provider, lockOut);
+        }
+        if (opensBreaker) {
+            controls.openBreaker(provider, providers.get(provider).contract());
         }
     }
 

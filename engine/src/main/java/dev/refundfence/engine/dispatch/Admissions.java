@@ -164,7 +164,19 @@ public final class Admissions implements Claims.RateLimiter {
             @Nullable Double perSecond,
             @Nullable Instant slowedUntil,
             boolean paused,
-            boolean lockedOut) {}
+            boolean lockedOut,
+            @Nullable Instant breakerOpenedAt,
+            int failedProbes,
+            @Nullable Instant probeAt,
+            @Nullable Long probeJobId) {
+
+        @Nullable
+        CircuitBreaker openBreaker() {
+            return breakerOpenedAt == null
+                    ? null
+                    : new CircuitBreaker(provider, failedProbes, Objects.requireNonNull(probeAt), probeJobId);
+        }
+    }
 
     /** The number of admitted refunds that no worker has claimed yet, and the sum of their permits. */
     private record Unclaimed(int count, int permits) {
@@ -215,7 +227,11 @@ public final class Admissions implements Claims.RateLimiter {
                         PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
                         PROVIDER_CONTROLS.SLOWED_UNTIL,
                         DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
-                        DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false))
+                        DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false),
+                        PROVIDER_CONTROLS.BREAKER_OPENED_AT,
+                        DSL.coalesce(PROVIDER_CONTROLS.BREAKER_FAILED_PROBES, 0),
+                        PROVIDER_CONTROLS.BREAKER_PROBE_AT,
+                        PROVIDER_CONTROLS.BREAKER_PROBE_JOB_ID)
                 .from(PROVIDER_RATE_LIMITS)
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(PROVIDER_RATE_LIMITS.PROVIDER))
@@ -237,6 +253,7 @@ public final class Admissions implements Claims.RateLimiter {
         private final ProviderState provider;
         private final String name;
         private final RateLimitRow limit;
+        private final @Nullable CircuitBreaker openBreaker;
         private final boolean sendsAllowed;
         private final List<WorkQueue> dueQueues;
         private final Unclaimed unclaimedAtStart;
@@ -245,6 +262,7 @@ public final class Admissions implements Claims.RateLimiter {
             this.name = limit.provider();
             this.provider = Objects.requireNonNull(providers.get(name));
             this.limit = limit;
+            this.openBreaker = limit.openBreaker();
             this.sendsAllowed = !limit.paused() && databaseAllowsSends.getAsBoolean();
             List<WorkQueue> own = queues.stream()
                     .filter(queue -> queue.provider().equals(name))
@@ -264,6 +282,9 @@ public final class Admissions implements Claims.RateLimiter {
             }
             if (queue.isOutflowQueue()) {
                 return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
+            }
+            if (openBreaker != null && CircuitBreaker.stops(queue.lane()) && !openBreaker.isProbeDue(limit.now())) {
+                return false;
             }
             return sendsAllowed || !queue.lane().isSendLane();
         }
@@ -289,6 +310,9 @@ public final class Admissions implements Claims.RateLimiter {
         }
 
         List<Work> run() {
+            if (openBreaker != null) {
+                openBreaker.actOnProbe(transactions, provider.account.contract());
+            }
             double heldPermits = balances.balanceOf(name);
             double perSecond = lowerRateForRefusals();
             double reserve = LOCAL_RESERVE_SECONDS * perSecond;
@@ -308,6 +332,7 @@ public final class Admissions implements Claims.RateLimiter {
             boolean maySkipQueue = sendsAllowed
                     && selection.waiting.isEmpty()
                     && !limit.lockedOut()
+                    && openBreaker == null
                     && selection.unclaimed.hasRoomForAnother(shared);
             provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);
             for (Work work : selection.admitted) {
@@ -338,6 +363,11 @@ public final class Admissions implements Claims.RateLimiter {
             Transactions.skipLostCommitCounter(sql);
             Selection selection = new Selection(shared.minus(-heldPermits));
             selection.selectWork(sql);
+            if (openBreaker != null
+                    && selection.probe != null
+                    && !openBreaker.tryToBeginProbe(sql, selection.probe.jobId(), limit.now())) {
+                return TransactionResult.rollBack(new Selection(shared));
+            }
             markAdmitted(sql, selection.admitted);
             double kept = selection.waiting.isEmpty() ? Math.clamp(selection.bucket.permits(), 0, reserve) : 0;
             // The last statement, because all instances share this row, and it stays locked until the commit.
@@ -383,6 +413,9 @@ public final class Admissions implements Claims.RateLimiter {
             TokenBucket bucket;
             Unclaimed unclaimed = unclaimedAtStart;
             int lookUpsInFlight = provider.subjectsInFlight.size();
+            // The one first send that an open breaker lets through.
+            @Nullable
+            AdmittedRefund probe;
 
             Selection(TokenBucket bucket) {
                 this.bucket = bucket;
@@ -395,6 +428,9 @@ public final class Admissions implements Claims.RateLimiter {
             private boolean hasRoom(WorkQueue queue) {
                 if (queue.lane() == Lane.NO_CALL) {
                     return unclaimed.count() < MAX_UNCLAIMED;
+                }
+                if (probe != null && CircuitBreaker.stops(queue.lane())) {
+                    return false;
                 }
                 // Look-ups of payments and outflows run without a workflow, so the limit on refunds that wait for
                 // Temporal does not apply.
@@ -411,7 +447,11 @@ public final class Admissions implements Claims.RateLimiter {
                     Deque<Work> page =
                             pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
                     if (!page.isEmpty()) {
-                        add(page.remove());
+                        Work work = page.remove();
+                        add(work);
+                        if (openBreaker != null && CircuitBreaker.stops(queue.lane())) {
+                            probe = (AdmittedRefund) work;
+                        }
                     }
                     if (page.isEmpty()) {
                         waiting.remove(queue);

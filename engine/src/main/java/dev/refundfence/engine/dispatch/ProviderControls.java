@@ -9,9 +9,11 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.sql.TransactionResult;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -27,8 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, how
- * far its 429s have lowered our rate, and the last top-up of the merchant's balance. The pause is read before every send, so it stops each
- * send that has not begun. Operators' changes go to the audit log. Thread-safe.
+ * far its 429s have lowered our rate, its circuit breaker, and the last top-up of the merchant's balance. The pause is read before every
+ * send, so it stops each send that has not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public record ProviderControls(Transactions transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
@@ -43,6 +45,7 @@ public record ProviderControls(Transactions transactions) {
      * @param changedAt when that was. A request to resume must repeat this time, so that it lifts only the pause that the operator saw;
      *     null if never changed
      * @param slowdown how far the provider's 429s have lowered our rate, at the time of reading
+     * @param breakerOpenedAt since when first sends wait because several in a row got no answer; null while the circuit breaker is closed
      */
     public record ProviderControl(
             String provider,
@@ -51,9 +54,10 @@ public record ProviderControls(Transactions transactions) {
             @Nullable Double requestsPerSecond,
             @Nullable String changedBy,
             @Nullable Instant changedAt,
-            Slowdown slowdown) {
+            Slowdown slowdown,
+            @Nullable Instant breakerOpenedAt) {
         static ProviderControl untouched(String provider) {
-            return new ProviderControl(provider, false, null, null, null, null, Slowdown.NONE);
+            return new ProviderControl(provider, false, null, null, null, null, Slowdown.NONE, null);
         }
 
         /** Whether sends were paused anew after an operator saw the controls with {@code seen} as their {@code changedAt}. */
@@ -110,6 +114,10 @@ public record ProviderControls(Transactions transactions) {
             // log.
             audit(sql, Kind.RESUME, provider + ", paused by " + row.getChangedBy() + ": " + row.getPauseReason(), by);
             setPaused(sql, row, false, by);
+            // Operators who know that an outage is over need not wait half an hour for the next probe.
+            if (row.getBreakerOpenedAt() != null && row.getBreakerProbeJobId() == null) {
+                row.setBreakerProbeAt(row.getChangedAt());
+            }
         }
         if (change.requestsPerSecond() != null) {
             BigDecimal rate = BigDecimal.valueOf(change.requestsPerSecond());
@@ -187,6 +195,24 @@ public record ProviderControls(Transactions transactions) {
         });
     }
 
+    /** Opens the provider's {@link CircuitBreaker} for all instances. Does nothing if it is open. */
+    public void openBreaker(String provider, ProviderContract contract) {
+        boolean opened = transactions.writeHousekeeping(sql -> {
+            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
+            if (row.getBreakerOpenedAt() != null) {
+                return false;
+            }
+            Instant now = DatabaseClock.read(sql);
+            row.setBreakerOpenedAt(now);
+            row.setBreakerFailedProbes(0);
+            row.setBreakerProbeAt(now.plus(ProbeIntervals.after(0, contract)));
+            return row.update() == 1;
+        });
+        if (opened) {
+            LOG.warn("breaker_open: {} has not answered several sends in a row, so first sends wait", provider);
+        }
+    }
+
     public Duration lockOutLeft(String provider) {
         return transactions.read(sql -> DatabaseClock.timeLeft(
                 DatabaseClock.read(sql),
@@ -240,6 +266,7 @@ public record ProviderControls(Transactions transactions) {
                 limit == null ? null : limit.doubleValue(),
                 wasChanged ? row.getChangedBy() : null,
                 wasChanged ? row.getChangedAt() : null,
-                Slowdown.restore(row.getSlowedUntil(), DatabaseClock.read(sql)));
+                Slowdown.restore(row.getSlowedUntil(), DatabaseClock.read(sql)),
+                row.getBreakerOpenedAt());
     }
 }

@@ -34,6 +34,8 @@ public enum StandstillCause implements LowerCaseEnum {
     LOCKED_OUT,
     /** This instance is not configured for the refunds' provider or account. */
     NOT_CONFIGURED,
+    /** Several sends in a row got no answer, so first sends wait. Ends by itself when the provider answers a probe. */
+    BREAKER_OPEN,
     /** Calls are made, and get no usable answer. */
     PROVIDER_UNREACHABLE,
     /** The dispatcher releases refunds, but no Temporal workflow picks them up. */

@@ -8,18 +8,21 @@ import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.RefundFacts;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,6 +59,7 @@ final class RefundHistoryReader {
                         PROVIDER_CONTROLS.SENDS_PAUSED,
                         PROVIDER_CONTROLS.PAUSE_REASON,
                         PROVIDER_CONTROLS.CHANGED_AT,
+                        PROVIDER_CONTROLS.BREAKER_PROBE_AT,
                         PROVIDER_CONTROLS.LOCKED_UNTIL)
                 .from(PAYMENTS)
                 .leftJoin(PROVIDER_CONTROLS)
@@ -73,6 +77,12 @@ final class RefundHistoryReader {
                 ? Objects.requireNonNullElse(controls.get(PROVIDER_CONTROLS.PAUSE_REASON), "sends_paused")
                 : null;
         Instant changedAt = controls.get(PROVIDER_CONTROLS.CHANGED_AT);
+        // An open circuit breaker keeps a send from being retried, as a pause does, so each of its probes restarts the
+        // time limit for retries. The long waits, such as that for a capture, keep their limits.
+        Instant probeAt = controls.get(PROVIDER_CONTROLS.BREAKER_PROBE_AT);
+        if (probeAt != null && isRetryingSend(job) && (changedAt == null || changedAt.isBefore(probeAt))) {
+            changedAt = probeAt;
+        }
         BatchGate gate = BatchGate.OPEN;
         if (job.getBatchId() != null) {
             var batch = sql.select(BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
@@ -85,6 +95,13 @@ final class RefundHistoryReader {
             }
         }
         return new RefundHistory.Pauses(pauseReason, gate, changedAt, controls.get(PROVIDER_CONTROLS.LOCKED_UNTIL));
+    }
+
+    private static boolean isRetryingSend(RefundJobsRecord job) {
+        StopReason stop = Waits.stopReason(job);
+        return job.getNextAction() == NextAction.SEND
+                && stop != null
+                && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY;
     }
 
     static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {

@@ -36,7 +36,8 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
      * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.
      *
      * @param position 1 for the next to be sent; at most {@link #MAX_POSITION}
-     * @param expectedSendAt by the database's clock; null if sends are paused, the provider is not configured, or at {@link #MAX_POSITION}
+     * @param expectedSendAt by the database's clock; null if sends are paused or stopped by the circuit breaker, if the provider is not
+     *     configured, or at {@link #MAX_POSITION}
      */
     public record QueuePosition(long position, @Nullable Instant expectedSendAt) {
 
@@ -83,7 +84,8 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
     private @Nullable Instant expectedSendAt(DSLContext sql, String provider, long position) {
         ProviderContract contract = contracts.apply(provider);
         ProviderControlsRecord controls = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
-        if (contract == null || (controls != null && controls.getSendsPaused())) {
+        if (contract == null
+                || (controls != null && (controls.getSendsPaused() || controls.getBreakerOpenedAt() != null))) {
             return null;
         }
         BigDecimal setByOperator = controls == null ? null : controls.getRequestsPerSecond();

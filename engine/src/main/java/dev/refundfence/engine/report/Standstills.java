@@ -237,6 +237,9 @@ public record Standstills(
         if (!account.name().equals(configuredAccountOf.apply(account.provider()))) {
             return StandstillCause.NOT_CONFIGURED;
         }
+        if (controls != null && controls.getBreakerOpenedAt() != null) {
+            return StandstillCause.BREAKER_OPEN;
+        }
         Instant since = now.minus(THRESHOLD);
         // A refund that is long due was not tried lately, so its old failures say nothing about the provider now.
         if (sample.stream().anyMatch(waiting -> !waiting.wasDueBefore(since) && waiting.hadRecentUnansweredCall())) {

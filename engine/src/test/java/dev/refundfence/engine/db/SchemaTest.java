@@ -184,7 +184,9 @@ class SchemaTest {
             old.asOwner("UPDATE refund_jobs SET requested_by = 'ann' WHERE id = " + operators);
             old.asOwner("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + answered.jobId());
             old.asOwner("ALTER TABLE batches DROP COLUMN unhandled_lines");
-            old.asOwner("ALTER TABLE provider_controls DROP COLUMN slowed_until");
+            old.asOwner(
+                    "ALTER TABLE provider_controls DROP COLUMN slowed_until, DROP COLUMN breaker_opened_at,"
+                            + " DROP COLUMN breaker_failed_probes, DROP COLUMN breaker_probe_at, DROP COLUMN breaker_probe_job_id");
             old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");
             old.asOwner(
                     "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");

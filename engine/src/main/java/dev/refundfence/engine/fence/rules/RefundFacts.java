@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present idempotency key began; null if none has
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
- * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed; null if never
+ * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed, or, for a send that
+ *     is being retried, when the provider's circuit breaker last probed; null if never
  * @param trust what a database failover may have lost about the refund
  * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the

@@ -1,0 +1,245 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.CONTRACT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.dispatch.rules.ProbeIntervals;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.report.Standstills;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** First sends wait while a provider answers none. Time passes only by changes of the database. */
+@Tag("service")
+class CircuitBreakerTest {
+
+    private static final ProviderOutcome BAD_GATEWAY = new ProviderOutcome.Unknown("http_502");
+    private static final ProviderOutcome UNREACHABLE = new ProviderOutcome.NotSent("connect_refused");
+    private static final ProviderContract WITHOUT_RESENDS = CONTRACT.with(new ProviderContract.KeyPromise(
+            ProviderContract.Alphabet.LETTERS_AND_DIGITS, 32, Duration.ofHours(1), ProviderContract.Resend.NO_PROMISE));
+
+    private final StoreFixture store = StoreFixture.shared();
+    private final ProviderControls controls = new ProviderControls(store.transactions);
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final Worker worker = new Worker(store.pool, provider);
+    private final Admissions admissions = new Admissions(
+            store.transactions,
+            List.of(new Admissions.Account(LEDGER, ACCOUNT, WITHOUT_RESENDS)),
+            new PermitBalances(),
+            Duration.ofHours(1),
+            () -> true);
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    @Test
+    void five_unanswered_sends_open_the_breaker() {
+        IntStream.range(0, 4).forEach(n -> send(store.accepted(), BAD_GATEWAY));
+        assertThat(isOpen()).isFalse();
+
+        send(store.accepted(), BAD_GATEWAY);
+
+        assertThat(isOpen()).isTrue();
+    }
+
+    @Test
+    void first_sends_wait_while_look_ups_and_resends_go_on() {
+        long waiting = store.accepted();
+        Fence lost = store.sending();
+        store.rows.leaseIsOver(lost.jobId());
+        Fence resent = store.sending();
+        store.write(
+                resent,
+                new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("not found")));
+        open();
+
+        assertThat(admitted())
+                .containsExactlyInAnyOrder(lost.jobId(), resent.jobId())
+                .doesNotContain(waiting);
+    }
+
+    @Test
+    void a_new_refund_does_not_skip_the_queue() {
+        long job = store.accepted();
+        send(job, UNREACHABLE);
+        store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+        admitted();
+        assertThat(admissions.tryAdmitNewRefund(store.rows.job(job), false)).isNotNull();
+
+        open();
+        admitted();
+
+        assertThat(admissions.tryAdmitNewRefund(store.rows.job(job), false)).isNull();
+    }
+
+    @Test
+    void one_probe_goes_at_a_time_and_its_answer_lets_the_others_go() {
+        List<Long> jobs = Stream.generate(store::accepted).limit(3).toList();
+        open();
+        probeIsDue();
+
+        assertThat(admitted()).containsExactly(jobs.getFirst());
+        assertThat(admitted()).as("while the probe is admitted").isEmpty();
+        Fence probe = store.claimed(jobs.getFirst());
+        store.begin(probe, NextAction.SEND);
+        assertThat(admitted()).as("while the probe is in flight").isEmpty();
+        store.answered(probe, NextAction.SEND, StoreFixture.succeeded(probe));
+
+        assertThat(admitted()).containsExactlyElementsOf(jobs.subList(1, 3));
+        assertThat(isOpen()).isFalse();
+    }
+
+    @Test
+    void of_two_instances_that_see_a_due_probe_only_one_begins_it() {
+        open();
+        var seen = new CircuitBreaker(LEDGER, 0, probeAt(), null);
+
+        assertThat(Stream.of(1L, 2L)
+                        .map(job -> store.transactions.write(sql -> seen.tryToBeginProbe(sql, job, seen.probeAt()))))
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void after_three_failed_probes_the_next_waits_half_an_hour_or_for_an_operators_resume() {
+        List<Long> jobs = Stream.generate(store::accepted).limit(4).toList();
+        open();
+        for (long job : jobs.subList(0, 3)) {
+            probeIsDue();
+            assertThat(admitted()).containsExactly(job);
+            send(job, BAD_GATEWAY);
+            store.rows.changeTime(job, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+            assertThat(admitted()).isEmpty();
+        }
+        assertThat(probeAt())
+                .isAfter(store.transactions.read(DatabaseClock::read).plus(Duration.ofMinutes(20)));
+
+        var by = new ProviderControl.AuditInfo("ann", "the outage is over");
+        ProviderControl paused = controls.change(LEDGER, ProviderControl.Change.PAUSE, by);
+        controls.change(LEDGER, ProviderControl.Change.resume(paused.changedAt()), by);
+
+        assertThat(admitted()).containsExactly(jobs.getLast());
+    }
+
+    @Test
+    void a_probe_that_was_not_sent_is_replaced_at_once() {
+        long first = store.accepted();
+        long second = store.accepted();
+        store.accepted();
+        open();
+        probeIsDue();
+        admitted();
+
+        send(first, UNREACHABLE);
+
+        assertThat(admitted()).containsExactly(second);
+    }
+
+    @Test
+    void a_probe_whose_worker_has_died_counts_as_failed() {
+        long first = store.accepted();
+        store.accepted();
+        open();
+        probeIsDue();
+        admitted();
+        Fence probe = store.claimed(first);
+        store.begin(probe, NextAction.SEND);
+
+        store.takenOver(probe);
+
+        assertThat(admitted()).isEmpty();
+        assertThat(store.transactions.<Integer>read(sql -> sql.fetchValue(PROVIDER_CONTROLS.BREAKER_FAILED_PROBES)))
+                .isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, READY", "false, MANUAL_REVIEW"})
+    void a_day_behind_the_breaker_does_not_use_up_the_time_for_retries(boolean wasOpen, RefundState state) {
+        long job = store.accepted();
+        send(job, UNREACHABLE);
+        store.rows.goesBy(job, "25 HOUR");
+        if (wasOpen) {
+            open();
+        }
+
+        send(job, UNREACHABLE);
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(state);
+    }
+
+    @Test
+    void refunds_that_wait_for_two_minutes_are_a_standstill_that_names_the_breaker() {
+        store.rows.changeTime(store.accepted(), REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 3 MINUTE");
+        open();
+
+        assertThat(new Standstills(store.transactions, StoreFixture::account, () -> null)
+                        .check()
+                        .standstills())
+                .extracting(Standstills.Standstill::cause)
+                .containsExactly(StandstillCause.BREAKER_OPEN);
+    }
+
+    @Test
+    void probes_are_frequent_only_where_a_failed_one_costs_no_review() {
+        assertThat(IntStream.range(0, 7)
+                        .mapToLong(n -> ProbeIntervals.after(n, CONTRACT).toSeconds()))
+                .containsExactly(2L, 4L, 8L, 16L, 32L, 60L, 60L);
+        assertThat(IntStream.range(0, 5)
+                        .mapToLong(n -> ProbeIntervals.after(n, WITHOUT_RESENDS).toSeconds()))
+                .containsExactly(30L, 60L, 120L, 1_800L, 1_800L);
+    }
+
+    private void send(long job, ProviderOutcome outcome) {
+        provider.answersNext(send -> ScriptedGateway.silence(outcome));
+        worker.sendAndWrite(store.claimed(job));
+    }
+
+    private void open() {
+        controls.openBreaker(LEDGER, WITHOUT_RESENDS);
+        store.rows.execute("UPDATE provider_controls SET breaker_probe_at = UTC_TIMESTAMP(6) + INTERVAL 10 MINUTE");
+    }
+
+    private boolean isOpen() {
+        return controls.get(LEDGER).breakerOpenedAt() != null;
+    }
+
+    private void probeIsDue() {
+        store.rows.execute("UPDATE provider_controls SET breaker_probe_at = UTC_TIMESTAMP(6)");
+    }
+
+    private Instant probeAt() {
+        return store.transactions.read(sql -> sql.fetchValue(PROVIDER_CONTROLS.BREAKER_PROBE_AT));
+    }
+
+    /** The refunds that two rounds admit, because a round acts on what the one before has learnt from a probe. */
+    private List<Long> admitted() {
+        return Stream.of(admissions.admitDueWork(), admissions.admitDueWork())
+                .flatMap(List::stream)
+                .filter(Admissions.AdmittedRefund.class::isInstance)
+                .map(work -> ((Admissions.AdmittedRefund) work).jobId())
+                .toList();
+    }
+}

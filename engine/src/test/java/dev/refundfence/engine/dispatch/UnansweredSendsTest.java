@@ -1,0 +1,83 @@
+package dev.refundfence.engine.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.ProviderOutcome;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class UnansweredSendsTest {
+
+    private static final ProviderOutcome BAD_GATEWAY = new ProviderOutcome.Unknown("http_502");
+    private static final ProviderOutcome DECLINED = new ProviderOutcome.Declined("no");
+
+    private final UnansweredSends sends = new UnansweredSends();
+
+    @Test
+    void the_fifth_payment_in_a_row_completes_a_run() {
+        assertThat(unanswered("a", "b", "c", "d", "e")).containsExactly(false, false, false, false, true);
+    }
+
+    @Test
+    void one_payment_counts_once() {
+        assertThat(unanswered("a", "a", "b", "b", "c", "c", "d", "d")).containsOnly(false);
+    }
+
+    @Test
+    void any_answer_ends_a_run() {
+        unanswered("a", "b", "c", "d");
+        send("stripe", "e", DECLINED);
+
+        assertThat(unanswered("f", "g", "h", "i")).containsOnly(false);
+    }
+
+    @Test
+    void neither_a_request_that_was_turned_away_nor_another_providers_answer_ends_a_run() {
+        unanswered("a", "b", "c", "d");
+
+        assertThat(send("stripe", "e", new ProviderOutcome.NotSent("unavailable")))
+                .isFalse();
+        send("mollie", "f", DECLINED);
+        assertThat(unanswered("g")).containsExactly(true);
+    }
+
+    @Test
+    void time_outs_that_end_together_are_no_run_if_a_later_send_was_answered() {
+        long[] slow = LongStream.generate(sends::begin).limit(5).toArray();
+        send("stripe", "quick", DECLINED);
+
+        assertThat(timeOut(slow)).containsOnly(false);
+    }
+
+    @Test
+    void a_slow_answer_from_before_the_outage_does_not_end_its_run() {
+        long slow = sends.begin();
+        unanswered("a", "b", "c", "d");
+        sends.completesRun("stripe", "slow", slow, DECLINED);
+
+        assertThat(unanswered("e")).containsExactly(true);
+    }
+
+    @Test
+    void the_calls_in_flight_complete_only_one_run() {
+        assertThat(timeOut(LongStream.generate(sends::begin).limit(20).toArray()))
+                .containsOnlyOnce(true);
+    }
+
+    private List<Boolean> timeOut(long[] begun) {
+        return LongStream.of(begun)
+                .mapToObj(send -> sends.completesRun("stripe", "payment-" + send, send, BAD_GATEWAY))
+                .toList();
+    }
+
+    private List<Boolean> unanswered(String... payments) {
+        return List.of(payments).stream()
+                .map(payment -> send("stripe", payment, BAD_GATEWAY))
+                .toList();
+    }
+
+    private boolean send(String provider, String payment, ProviderOutcome outcome) {
+        return sends.completesRun(provider, payment, sends.begin(), outcome);
+    }
+}
