@@ -40,3 +40,18 @@ ALTER TABLE provider_controls ADD COLUMN breaker_failed_probes INT NOT NULL DEFA
 ALTER TABLE provider_controls ADD COLUMN breaker_probe_at DATETIME(6) NULL;
 -- The refund whose send is the probe, until its result is known.
 ALTER TABLE provider_controls ADD COLUMN breaker_probe_job_id BIGINT NULL;
+
+-- A line becomes a refund shortly before its send. Until then, waiting_at is the provider for which it waits, or is empty
+-- for a caller's unpaid line whose payment has no note of that yet. batches.accepted_lines counts the lines before the
+-- first that waits. batches.cancelled_lines is now set to line_count in one step, when the unsent refunds are closed.
+ALTER TABLE batch_verdicts ADD COLUMN waiting_at VARCHAR(32) NULL;
+CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
+ALTER TABLE batches DROP COLUMN trial_until;
+
+/* [jooq ignore start] */
+UPDATE batch_verdicts v
+JOIN batches b ON b.id = v.batch_id
+SET v.waiting_at = IF(v.verdict IN ('ready', 'looks_repeated'), v.provider, '')
+WHERE b.ended_at IS NULL AND v.line > b.accepted_lines AND v.payment_id IS NOT NULL
+  AND (v.verdict IN ('ready', 'looks_repeated') OR b.uploaded_by IS NULL);
+/* [jooq ignore stop] */

@@ -15,6 +15,7 @@ import dev.refundfence.engine.batch.Batches.Answer;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.WaitsFor;
@@ -92,6 +93,9 @@ class BatchPagesController {
             return previewPage(reports.preview(id));
         }
         ModelAndView page = progressPage("batch", batch, user);
+        if (batch.pause() == BatchPauseReason.LOW_BALANCE && batch.note() != null) {
+            page.addObject("unaccepted", reports.unacceptedSums(id, batch.note()));
+        }
         if (batch.endedAt() == null && !still) {
             page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch))
                     .addObject("every", MIN_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);

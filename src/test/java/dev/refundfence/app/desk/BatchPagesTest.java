@@ -124,6 +124,9 @@ class BatchPagesTest {
                     .contains(Labels.pauseTitle(batch()), message("batch_step." + pause.word()));
             assertThat(bob.open("/desk").text()).contains(payment + ".csv is paused", Labels.pauseTitle(batch()));
         }
+
+        set("pause = 'low_balance'");
+        assertThat(bob.open(page).text()).contains("has not come yet need another €15.00");
     }
 
     @Test

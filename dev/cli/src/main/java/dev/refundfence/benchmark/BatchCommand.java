@@ -12,9 +12,9 @@ import picocli.CommandLine.ParentCommand;
         showDefaultValues = true,
         usageHelpWidth = 120,
         description = {
-            "Measures how fast a file of refunds is checked and accepted, beside single HTTP requests.",
+            "Measures how fast a file of refunds is checked, paid and cancelled, beside single HTTP requests.",
             "Every line and every request carries its payment. The batch is not paid to its end.",
-            "The exit status is 1 if a line was not accepted, a refund was paid twice, or one needed a person."
+            "The exit status is 1 if a line was refused, a refund was paid twice, or one needed a person."
         })
 final class BatchCommand implements Callable<Integer> {
 
@@ -27,11 +27,8 @@ final class BatchCommand implements Callable<Integer> {
     @Option(names = "--limit", paramLabel = "N", description = "The provider's limit, in requests a second.")
     int rateLimit = 25;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "SECONDS",
-            description = "How long single requests run, for each number of connections.")
-    int seconds = 6;
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "How long the batch is paid before its cancel.")
+    int seconds = 30;
 
     @Override
     public Integer call() throws Exception {

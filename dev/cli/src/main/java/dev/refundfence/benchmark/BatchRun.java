@@ -11,10 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -24,12 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Compares how fast Refund Fence accepts refunds from one CSV file (a batch) and from single HTTP requests. A small batch runs first: it
- * warms the JVM up, and paying its refunds keeps the provider at its rate limit during every measurement. Throughout, one extra refund a
- * second is requested as a probe, and timed until it reaches the provider.
+ * Measures how fast one CSV file of refunds (a batch) is checked, paid and cancelled. A small batch runs first, to warm the JVM up.
+ * Throughout, one extra refund a second is requested as a probe, and timed until it reaches the provider.
  */
 final class BatchRun {
-    private static final List<Integer> CONNECTION_COUNTS = List.of(2, 4, 8, 16, 32);
     private static final int WARM_UP_LINES = 2_000;
     private static final int AMOUNT_MINOR = 1_500;
 
@@ -58,49 +54,36 @@ final class BatchRun {
         this.options = options;
         servers = new SharedServers(options.bench);
         progress = servers.progress;
-        Map<String, String> settings = stripe.settings(options.rateLimit);
-        // Lifts the default limit of 200 requests a second per client, which would cap the measured rate of single HTTP
-        // requests.
-        settings.put("REFUNDS_CALLERS_SHOP_REQUESTS_PER_SECOND", "10000");
-        refundFence = new Contender(Design.PRODUCT, servers, settings);
+        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(options.rateLimit));
         refundFence.worker.awaitReady();
         batches =
                 new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
     }
 
-    /** Prints the table. Returns whether every line was accepted, and no refund was paid twice or needed an operator's decision. */
+    /** Prints the table. Returns whether every line passed the check, and no refund was paid twice or needed an operator's decision. */
     boolean run() throws Exception {
         progress.say("warming up");
         uploadAndCountValidLines(writeRefundsCsv(Math.min(options.lines, WARM_UP_LINES)));
-        startAndAwaitAcceptance();
-        requestRefundsForSeconds(2 * options.seconds, 8);
+        startAndCountPaid();
+        cancelAndCountCancelled();
 
-        List<Row> singles = new ArrayList<>();
-        for (int connections : CONNECTION_COUNTS) {
-            singles.add(measureSingleRequests(connections, ""));
-        }
-        int best = CONNECTION_COUNTS.get(singles.indexOf(fastest(singles)));
         Path file = writeRefundsCsv(options.lines);
-        Row preview = measureWithProbes("batch, from upload to preview", () -> uploadAndCountValidLines(file));
-        Row accepted = measureWithProbes("batch, from start to last line accepted", this::startAndAwaitAcceptance);
-        // The single requests are measured again, because the JVM is warmer and the tables are larger now.
-        singles.add(measureSingleRequests(best, ", afterwards"));
+        Row preview = measureWithProbes("checked, from upload to preview", () -> uploadAndCountValidLines(file));
+        Row paid = measureWithProbes("paid, from the start", this::startAndCountPaid);
+        Row cancelled = measureWithProbes("cancelled, until the batch has ended", this::cancelAndCountCancelled);
 
         long reviewsAndCases = servers.database.countManualReviewsAndCases();
+        long usedKeys = servers.database.countRefundsOfBatch(batchId, "cancelled");
         refundFence.worker.kill();
         stripe.close();
-        print(singles, preview, accepted, reviewsAndCases);
-        return accepted.refunds() == options.lines && stripe.duplicatePayouts() == 0 && reviewsAndCases == 0;
-    }
-
-    private static Row fastest(List<Row> rows) {
-        return rows.stream().max(Comparator.comparingDouble(Row::perSecond)).orElseThrow();
-    }
-
-    private Row measureSingleRequests(int connections, String titleSuffix) throws Exception {
-        return measureWithProbes(
-                "single requests, " + connections + " connections" + titleSuffix,
-                () -> requestRefundsForSeconds(options.seconds, connections));
+        print(List.of(preview, paid, cancelled));
+        System.out.printf(
+                Locale.ROOT,
+                "%nCancelled lines whose keys are used up: %d. Paid twice: %d. Needed a person: %d.%n",
+                usedKeys,
+                stripe.duplicatePayouts(),
+                reviewsAndCases);
+        return preview.refunds() == options.lines && stripe.duplicatePayouts() == 0 && reviewsAndCases == 0;
     }
 
     /** Times {@code work}, which returns how many refunds it has handled. While it runs, one probe refund a second is timed too. */
@@ -130,30 +113,18 @@ final class BatchRun {
     /** Requests one refund, and returns the seconds until the provider has paid it. */
     private double timeProbeRefund() throws Exception {
         long began = System.nanoTime();
-        String key = requestRefund(false);
+        String key = requestRefund();
         Wait.until(key + " has reached the provider", 20, () -> stripe.hasPaid(key));
         return Wait.secondsSince(began);
     }
 
-    private long requestRefundsForSeconds(int seconds, int connections) throws Exception {
-        long began = System.nanoTime();
-        List<Long> accepted = Wait.inParallel(connections, connection -> () -> {
-            long count = 0;
-            for (; Wait.secondsSince(began) < seconds; count++) {
-                requestRefund(true);
-            }
-            return count;
-        });
-        return accepted.stream().mapToLong(Long::longValue).sum();
-    }
-
     /** Requests the refund of a new payment, and returns the refund's operation key. */
-    private String requestRefund(boolean bulk) throws Exception {
+    private String requestRefund() throws Exception {
         String payment = captureNewPayment();
         String json = """
-                {"amount_minor":%s,"currency":"EUR","bulk":%s,\
+                {"amount_minor":%s,"currency":"EUR",\
                 "payment":{"provider":"stripe","provider_payment_id":"%s","captured_minor":%s,"currency":"EUR"}}\
-                """.formatted(AMOUNT_MINOR, bulk, payment, BenchDatabase.CAPTURED_MINOR);
+                """.formatted(AMOUNT_MINOR, payment, BenchDatabase.CAPTURED_MINOR);
         servers.http.requestRefund(refundFence.worker::url, payment, json, 50);
         return payment;
     }
@@ -182,30 +153,31 @@ final class BatchRun {
     private long uploadAndCountValidLines(Path file) throws Exception {
         batchId = requireBatch(batches.upload(file, Wait.TIMEOUT)).id();
         progress.say("uploaded");
-        awaitAllLines("checked_lines");
+        awaitCheck();
         return requireBatch(batches.status(batchId)).linesByVerdict().getOrDefault("ready", 0L);
     }
 
-    /** Starts the uploaded batch, waits until the application has processed every line, and returns how many refunds it created. */
-    private long startAndAwaitAcceptance() throws Exception {
+    /** Starts the uploaded batch, and returns how many of its lines are paid when the measured time is over. */
+    private long startAndCountPaid() throws Exception {
         requireBatch(batches.start(
                 batchId,
                 Objects.requireNonNull(requireBatch(batches.status(batchId)).digest())));
-        awaitAllLines("accepted_lines");
-        return servers.database.countRefundsOfBatch(batchId);
+        TimeUnit.SECONDS.sleep(options.seconds);
+        return servers.database.countRefundsOfBatch(batchId, "succeeded");
     }
 
-    /**
-     * Waits until the column {@code counterColumn} of the batch's row has counted all its lines. It times out only if the counter stops
-     * moving, so a file of any size can finish.
-     */
-    private void awaitAllLines(String counterColumn) throws Exception {
-        while (servers.database.linesLeft(batchId, counterColumn) > 0) {
-            long left = servers.database.linesLeft(batchId, counterColumn);
-            Wait.until(
-                    counterColumn + " moves",
-                    100,
-                    () -> servers.database.linesLeft(batchId, counterColumn) < Math.max(1, left));
+    /** A small batch may have finished already, and then refuses the cancel. */
+    private long cancelAndCountCancelled() throws Exception {
+        batches.cancel(batchId);
+        Wait.until("the batch has ended", 100, () -> servers.database.hasBatchEnded(batchId));
+        return requireBatch(batches.status(batchId)).linesByOutcome().getOrDefault("cancelled", 0L);
+    }
+
+    /** Times out only if the check stops moving, so a file of any size can finish. */
+    private void awaitCheck() throws Exception {
+        while (servers.database.uncheckedLines(batchId) > 0) {
+            long left = servers.database.uncheckedLines(batchId);
+            Wait.until("the check moves", 100, () -> servers.database.uncheckedLines(batchId) < Math.max(1, left));
         }
     }
 
@@ -216,16 +188,14 @@ final class BatchRun {
         };
     }
 
-    private void print(List<Row> singles, Row preview, Row accepted, long reviewsAndCases) {
+    private void print(List<Row> rows) {
         System.out.print("\n" + servers.describeMachine() + options.bench.describeOptions() + "Stripe's limit: "
                 + options.rateLimit + """
                  requests a second. The waits are those of one more refund a second, until it reaches Stripe.
 
-                | | refunds | seconds | a second | Stripe's requests a second | median wait | longest wait |
+                | | lines | seconds | a second | Stripe's requests a second | median wait | longest wait |
                 |---|--:|--:|--:|--:|--:|--:|
                 """);
-        List<Row> rows = new ArrayList<>(singles);
-        rows.addAll(List.of(preview, accepted));
         for (Row row : rows) {
             System.out.printf(
                     Locale.ROOT,
@@ -238,14 +208,5 @@ final class BatchRun {
                     row.waits().median(),
                     row.waits().percentile(100));
         }
-        double single = fastest(singles).perSecond();
-        System.out.printf(
-                Locale.ROOT,
-                "%nThe batch was accepted %.1f times as fast as the fastest single requests, or %.1f times with its upload and check.%n"
-                        + "Paid twice: %d. Needed a person: %d.%n",
-                accepted.perSecond() / single,
-                accepted.refunds() / (preview.seconds() + accepted.seconds()) / single,
-                stripe.duplicatePayouts(),
-                reviewsAndCases);
     }
 }

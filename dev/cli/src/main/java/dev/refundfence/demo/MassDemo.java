@@ -86,7 +86,10 @@ final class MassDemo {
         }
         approve();
         if (killPhases.contains(Phase.ACCEPTANCE)) {
-            killDuring("the acceptance", "accepted_lines", event.ticketCount / 4);
+            // Lines are accepted shortly before their sends.
+            awaitPercentPaid(10);
+            await("the single refunds", event::haveSinglesReachedStripe);
+            killDuring("the acceptance", "accepted_lines", 1);
         }
         awaitPercentPaid(20);
         if (killPhases.contains(Phase.SENDS)) {

@@ -1,9 +1,12 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -16,149 +19,268 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the checked lines of a started batch into refunds, a chunk at a time. Each chunk's refunds are committed
- * together with the cursor {@code batches.accepted_lines}, under the lock of the batch's row. So no line is accepted
- * twice, or after a pause. Thread-safe.
+ * Turns the checked lines of a started batch into refunds, each shortly before its send. For example, at a provider that allows ten
+ * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused.
+ *
+ * <p>A line waits for its provider in {@code batch_verdicts.waiting_at}. One transaction clears that column and stores the line's refund,
+ * under the lock of the batch's row. So no line is accepted twice, or after a pause. Used for one step, by one thread.
+ *
+ * @param batch the batch's row, read without a lock before the step
+ * @param mayHaveRun whether a failover may have lost an earlier acceptance and send of these lines
  */
-record BatchAcceptance(Transactions transactions, RefundIntake intake) {
-    // A chunk locks all its payments. Other refunds of those payments wait for its commit, which takes about a tenth of
-    // a second.
-    private static final int LINES_PER_CHUNK = 200;
+record BatchAcceptance(
+        Transactions transactions,
+        RefundIntake intake,
+        ProviderAccess providers,
+        BatchesRecord batch,
+        boolean mayHaveRun) {
 
-    /**
-     * Accepts the next chunk of lines. Returns whether {@code accepted_lines} has advanced.
-     *
-     * @param batch the batch's row, read without a lock
-     * @param mayHaveRun whether a failover may have lost an earlier acceptance and send of these lines
-     */
-    boolean acceptChunk(BatchesRecord batch, boolean mayHaveRun) {
-        List<CheckedLine> lines = transactions.read(sql -> readChunk(sql, batch));
-        List<CheckedLine> payable =
-                lines.stream().filter(line -> line.verdict().isPayable()).toList();
-        Map<String, RegisterAnswer.Refused> registrationRefusals = new PaymentIntake(transactions)
-                .registerAll(
-                        batch.getCaller(),
-                        payable.stream()
-                                .filter(line -> line.checked().getCapturedMinor() != null)
-                                .map(line -> CheckedLine.paymentToRegister(batch.getCaller(), line.checked()))
-                                .toList());
-        if (batch.getUploadedBy() == null) {
-            noteRefusalsOnPayments(batch.getCaller(), lines);
+    // The queue must outlast the runner's pause of half a second, the dispatcher's burst, and a step of each other
+    // batch.
+    private static final double SECONDS_QUEUED = 3;
+    private static final int MIN_LINES_QUEUED = 10;
+    private static final int MAX_LINES_QUEUED = 1_000;
+    private static final int LINES_PER_STEP = 50;
+
+    private enum LineStep {
+        DONE,
+        OVER_DAILY_LIMIT,
+        /** Another runner has handled the line, or the batch's state has changed. */
+        OVERTAKEN
+    }
+
+    /** Handles the next lines for which there is room. Returns whether anything has changed. */
+    boolean step() {
+        boolean hasMoved = noteUnpaidLines();
+        for (CheckedLine line : readNextLines()) {
+            LineStep step = accept(line);
+            if (step == LineStep.OVER_DAILY_LIMIT) {
+                pauseForDailyLimit();
+            }
+            if (step != LineStep.DONE) {
+                break;
+            }
+            hasMoved = true;
         }
-        List<RefundIntake.BatchRequest> requests =
-                payable.stream().map(line -> toRefundRequest(batch, line)).toList();
+        return advanceCursor() || hasMoved;
+    }
+
+    private List<String> providerNames() {
+        return BatchRows.totals(batch).stream()
+                .map(BatchReports.Total::provider)
+                .distinct()
+                .toList();
+    }
+
+    /** Each provider has its own queue, so one that is slow or paused holds up no line of another. */
+    private List<CheckedLine> readNextLines() {
+        int most = mostLinesInThisStep();
+        List<CheckedLine> next = new ArrayList<>();
+        for (String provider : providerNames()) {
+            int window = window(provider);
+            next.addAll(transactions.read(sql -> {
+                List<CheckedLine> lines = CheckedLine.readWaiting(sql, batch.getId(), provider, most);
+                // The lines of a cancelled batch are accepted only to be looked up, and its queue is not served.
+                return lines.isEmpty() || batch.getState() == BatchState.CANCELLED
+                        ? lines
+                        : lines.subList(0, Math.clamp(window - countDue(sql, lines.getFirst()), 0, lines.size()));
+            }));
+        }
+        return next.stream()
+                .sorted(Comparator.comparing(line -> line.checked().getLine()))
+                .limit(most)
+                .toList();
+    }
+
+    private int mostLinesInThisStep() {
+        int most = batch.getOnTrial()
+                ? BatchRows.TRIAL_LINES
+                        - transactions
+                                .read(sql -> BatchRows.readTrialRefunds(sql, batch))
+                                .size()
+                : LINES_PER_STEP;
+        // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
+        return batch.getPause() == BatchPauseReason.DAILY_LIMIT ? Math.min(most, 1) : most;
+    }
+
+    /** How many of the batch's refunds may be due at this provider. */
+    private int window(String provider) {
+        double secondsPerRefund = providers.secondsPerRefund(provider);
+        return secondsPerRefund == 0
+                ? MIN_LINES_QUEUED
+                : Math.clamp(Math.round(SECONDS_QUEUED / secondsPerRefund), MIN_LINES_QUEUED, MAX_LINES_QUEUED);
+    }
+
+    /** Counts the batch's queue for this line's account. Refunds that are held, in review or waiting for a retry take no room. */
+    private int countDue(DSLContext sql, CheckedLine line) {
+        return sql.fetchCount(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_queue"),
+                REFUND_JOBS.PROVIDER.eq(line.checked().getProvider()),
+                REFUND_JOBS.PROVIDER_ACCOUNT.eq(line.checked().getProviderAccount()),
+                REFUND_JOBS.LANE.eq(Lane.BULK),
+                REFUND_JOBS.CALLER.eq(batch.getCaller()),
+                REFUND_JOBS.QUEUE_BATCH_ID.eq(batch.getId()),
+                REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
+    }
+
+    private LineStep accept(CheckedLine line) {
+        BatchVerdictsRecord checked = line.checked();
+        RegisterAnswer registration = checked.getCapturedMinor() == null
+                ? null
+                : new PaymentIntake(transactions).register(CheckedLine.paymentToRegister(batch.getCaller(), checked));
         return transactions.run(sql -> {
-            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            if (!row.getAcceptedLines().equals(batch.getAcceptedLines())
-                    || !row.getChangedAt().equals(batch.getChangedAt())
-                    || row.getCancelledLines() > 0) {
-                return TransactionResult.rollBack(false);
+            BatchesRecord row = lockIfUnchanged(sql);
+            if (row == null || !line.stopWaiting(sql)) {
+                return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
-            List<AcceptAnswer> answers = requests.isEmpty()
-                    ? List.of()
-                    : intake.acceptBatchLines(sql, batchTerms(row, mayHaveRun), requests);
-            AcceptAnswer.Refused overLimit = !answers.isEmpty()
-                            && answers.getLast() instanceof AcceptAnswer.Refused refused
-                            && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED
-                    ? refused
-                    : null;
-            int done = answers.size() - (overLimit == null ? 0 : 1);
-            for (int i = 0; i < done; i++) {
-                BatchVerdictsRecord checked = payable.get(i).checked();
-                storeVerdictUnlessAccepted(
-                        sql, checked, answers.get(i), registrationRefusals.get(checked.getPaymentId()));
+            AcceptAnswer answer = intake.acceptBatchLine(sql, batchTerms(), toRefundRequest(line));
+            if (answer instanceof AcceptAnswer.Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+                return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
             }
-            // A caller hears of refused lines by the event batch.finished. Operators hear only through the inbox.
-            if (row.getUploadedBy() != null) {
-                row.setUnhandledLines(row.getUnhandledLines() + countRefused(answers.subList(0, done)));
+            switch (answer) {
+                case AcceptAnswer.Accepted accepted -> {}
+                case AcceptAnswer.AlreadyAccepted known -> {
+                    line.storeKnown(sql);
+                    noteIfOperatorsMayReject(sql, line);
+                }
+                case AcceptAnswer.Conflict conflict ->
+                    refuse(sql, row, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                case AcceptAnswer.Refused refused
+                when registration instanceof RegisterAnswer.Refused cause ->
+                    refuse(sql, row, line, cause.code().word(), cause.message());
+                case AcceptAnswer.Refused refused ->
+                    refuse(sql, row, line, refused.code().word(), refused.message());
             }
-            int cursor = done == payable.size()
-                    ? lines.getLast().checked().getLine()
-                    : payable.get(done).checked().getLine() - 1;
-            if (isTrialNotStarted(row) && answers.stream().anyMatch(AcceptAnswer.Accepted.class::isInstance)) {
-                row.setOnTrial(cursor < row.getLineCount());
-                row.setTrialUntil(row.getOnTrial() ? DatabaseClock.read(sql) : null);
+            if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
+                BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             }
-            row.setAcceptedLines(cursor);
-            saveAndPauseOrResumeForLimit(sql, row, overLimit);
-            boolean moved = cursor > batch.getAcceptedLines();
-            return moved || !row.getState().equals(batch.getState())
-                    ? TransactionResult.commit(moved)
-                    : TransactionResult.rollBack(false);
+            return TransactionResult.commit(LineStep.DONE);
         });
     }
 
-    private static int countRefused(List<AcceptAnswer> answers) {
-        return (int) answers.stream()
-                .filter(answer -> answer instanceof AcceptAnswer.Refused || answer instanceof AcceptAnswer.Conflict)
-                .count();
+    /** Locks the batch's row; null if the batch was paused, resumed or cancelled since this step began. */
+    private @Nullable BatchesRecord lockIfUnchanged(DSLContext sql) {
+        BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+        return row.getChangedAt().equals(batch.getChangedAt())
+                        && row.getCancelledLines().equals(batch.getCancelledLines())
+                ? row
+                : null;
     }
 
-    private static List<CheckedLine> readChunk(DSLContext sql, BatchesRecord batch) {
-        // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
-        int limit = batch.getPause() == BatchPauseReason.DAILY_LIMIT ? 1 : LINES_PER_CHUNK;
-        List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, batch.getAcceptedLines(), limit);
-        int end = 0;
-        for (int payable = 0;
-                end < lines.size() && !(isTrialNotStarted(batch) && payable == BatchRows.TRIAL_LINES);
-                end++) {
-            payable += lines.get(end).verdict().isPayable() ? 1 : 0;
+    private void refuse(DSLContext sql, BatchesRecord row, CheckedLine line, String code, String message) {
+        line.storeRefused(sql, code, message);
+        if (row.getUploadedBy() == null) {
+            noteRefusal(sql, line);
+        } else {
+            // A caller hears of refused lines by the event batch.finished. Operators hear only through the inbox.
+            row.setUnhandledLines(row.getUnhandledLines() + 1);
+            row.update();
         }
-        return lines.subList(0, end);
     }
 
-    // The trial: a batch's first ten refunds are sent alone, to see whether the file is wrong throughout.
-    private static boolean isTrialNotStarted(BatchesRecord batch) {
-        return batch.getOnTrial() && batch.getTrialUntil() == null;
+    private void pauseForDailyLimit() {
+        if (batch.getState() != BatchState.RUNNING) {
+            return;
+        }
+        transactions.write(sql -> {
+            BatchesRecord row = lockIfUnchanged(sql);
+            if (row != null) {
+                BatchRows.changeToPaused(sql, row, BatchPauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
+            }
+            return row != null;
+        });
+    }
+
+    /** Handles some of the lines that a caller's preview has refused or skipped. They wait for no provider. */
+    private boolean noteUnpaidLines() {
+        List<CheckedLine> lines = transactions.read(
+                sql -> CheckedLine.readWaiting(sql, batch.getId(), CheckedLine.NO_PROVIDER, LINES_PER_STEP));
+        for (CheckedLine line : lines) {
+            transactions.write(sql -> {
+                if (line.verdict() == LineVerdict.KNOWN) {
+                    noteIfOperatorsMayReject(sql, line);
+                } else {
+                    noteRefusal(sql, line);
+                }
+                return line.stopWaiting(sql);
+            });
+        }
+        return !lines.isEmpty();
+    }
+
+    /** A caller's line counts as refused if its key names an unpaid refund that an operator requested, and that operators may reject. */
+    private void noteIfOperatorsMayReject(DSLContext sql, CheckedLine line) {
+        String key = Objects.requireNonNull(line.key());
+        RefundJobsRecord stored = Objects.requireNonNull(
+                Jobs.findAll(sql, batch.getCaller(), List.of(key)).get(key));
+        if (batch.getUploadedBy() == null && RefundIntake.isUnpaidOperatorRequest(stored)) {
+            noteRefusal(sql, line);
+        }
     }
 
     /**
-     * Marks the payment of each refused line as having a refused request, as the API does. Staff may pay that customer in another way
-     * before the caller asks again, so later payouts are checked as possible double payments. A payment is also marked if the line's key
-     * names an unpaid refund that an operator requested, because operators may still reject that refund.
+     * Marks the line's payment as having a refused request, as the API does. Staff may pay that customer in another way before the line
+     * comes again, so payouts since the upload are checked as possible double payments.
      */
-    private void noteRefusalsOnPayments(String caller, List<CheckedLine> lines) {
-        List<String> knownKeys = lines.stream()
-                .filter(line -> line.verdict() == LineVerdict.KNOWN)
-                .flatMap(line -> Stream.ofNullable(line.key()))
-                .toList();
-        Stream<String> paymentsOfOperatorRefunds =
-                transactions.read(sql -> Jobs.findAll(sql, caller, knownKeys)).values().stream()
-                        .filter(RefundIntake::isUnpaidOperatorRequest)
-                        .map(RefundJobsRecord::getPaymentId);
-        Stream<String> refused = lines.stream()
-                .filter(line -> line.verdict() == LineVerdict.REFUSED)
-                .flatMap(line -> Stream.ofNullable(line.checked().getPaymentId()));
-        Stream.concat(paymentsOfOperatorRefunds, refused)
-                .distinct()
-                .forEach(paymentId -> intake.recordFirstRefusalTime(caller, paymentId));
+    private void noteRefusal(DSLContext sql, CheckedLine line) {
+        LockedPayment payment = lockPayment(sql, line);
+        if (payment != null) {
+            payment.recordRefusalOfRequestMadeAt(batch.getCreatedAt());
+        }
     }
 
-    private static RefundIntake.BatchTerms batchTerms(BatchesRecord row, boolean mayHaveRun) {
+    /** Null if the payment is not registered. */
+    private @Nullable LockedPayment lockPayment(DSLContext sql, CheckedLine line) {
+        return LockedPayment.lock(sql, batch.getCaller(), line.checked().getPaymentId());
+    }
+
+    /** Moves {@code batches.accepted_lines} up to the first line that still waits. Returns whether it has moved. */
+    private boolean advanceCursor() {
+        int cursor = transactions.read(sql -> Stream.concat(
+                        providerNames().stream(), Stream.of(CheckedLine.NO_PROVIDER))
+                .flatMap(provider -> Stream.ofNullable(sql.select(DSL.min(BATCH_VERDICTS.LINE))
+                        .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
+                        .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.WAITING_AT.eq(provider))
+                        .fetchSingle()
+                        .value1()))
+                .mapToInt(firstWaiting -> firstWaiting - 1)
+                .min()
+                .orElse(batch.getLineCount()));
+        return cursor > batch.getAcceptedLines()
+                && transactions.write(sql -> sql.update(BATCHES)
+                                .set(BATCHES.ACCEPTED_LINES, cursor)
+                                .where(BATCHES.ID.eq(batch.getId()), BATCHES.ACCEPTED_LINES.lt(cursor))
+                                .execute())
+                        == 1;
+    }
+
+    private RefundIntake.BatchTerms batchTerms() {
         return new RefundIntake.BatchTerms(
-                row.getId(),
-                row.getCaller(),
-                row.getCreatedAt(),
-                row.getUploadedBy(),
-                row.getApprovedBy() != null,
+                batch.getId(),
+                batch.getCreatedAt(),
+                batch.getUploadedBy(),
+                batch.getApprovedBy() != null,
                 mayHaveRun,
-                row.getState() == BatchState.CANCELLED);
+                batch.getState() == BatchState.CANCELLED);
     }
 
-    private static RefundIntake.BatchRequest toRefundRequest(BatchesRecord batch, CheckedLine line) {
+    private RefundIntake.BatchRequest toRefundRequest(CheckedLine line) {
         BatchLine.Request asked = BatchRows.parseJson(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
         var request = new ValidRefundRequest(
@@ -169,44 +291,5 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake) {
                 asked.payment());
         return new RefundIntake.BatchRequest(
                 request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
-    }
-
-    /** Stores why a line has not become a new refund. {@code registrationRefusal} is null unless its payment could not be registered. */
-    private static void storeVerdictUnlessAccepted(
-            DSLContext sql,
-            BatchVerdictsRecord checked,
-            AcceptAnswer answer,
-            RegisterAnswer.@Nullable Refused registrationRefusal) {
-        var change = new BatchVerdictsRecord();
-        switch (answer) {
-            case AcceptAnswer.Accepted accepted -> {
-                return;
-            }
-            case AcceptAnswer.AlreadyAccepted known -> change.setVerdict(LineVerdict.KNOWN);
-            case AcceptAnswer.Conflict conflict ->
-                CheckedLine.markRefused(change, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
-            case AcceptAnswer.Refused refused
-            when registrationRefusal == null ->
-                CheckedLine.markRefused(change, refused.code().word(), refused.message());
-            case AcceptAnswer.Refused refused -> {
-                RegisterAnswer.Refused cause = Objects.requireNonNull(registrationRefusal);
-                CheckedLine.markRefused(change, cause.code().word(), cause.message());
-            }
-        }
-        sql.update(BATCH_VERDICTS)
-                .set(change)
-                .where(BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()), BATCH_VERDICTS.LINE.eq(checked.getLine()))
-                .execute();
-    }
-
-    private static void saveAndPauseOrResumeForLimit(
-            DSLContext sql, BatchesRecord row, AcceptAnswer.@Nullable Refused overLimit) {
-        if (overLimit != null && row.getState() == BatchState.RUNNING) {
-            BatchRows.changeToPaused(sql, row, BatchPauseReason.DAILY_LIMIT, Transitions.SYSTEM_ACTOR, null);
-        } else if (overLimit == null && row.getPause() == BatchPauseReason.DAILY_LIMIT) {
-            BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
-        } else {
-            row.update();
-        }
     }
 }

@@ -104,6 +104,7 @@ final class BatchCheck {
             if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 break;
             }
+            verdict.setWaitingAt(queueOf(line, verdict));
             verdicts.add(verdict);
             if (System.nanoTime() - began > MAX_CHUNK_TIME.toNanos()) {
                 break;
@@ -118,6 +119,19 @@ final class BatchCheck {
                     .execute());
         }
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
+    }
+
+    /** Where the line waits for {@link BatchAcceptance}; null if that has nothing to do for the line. */
+    private @Nullable String queueOf(BatchLinesRecord line, BatchVerdictsRecord verdict) {
+        if (verdict.getVerdict().isPayable()) {
+            return verdict.getProvider();
+        }
+        RefundJobsRecord stored = existingRefundsByKey.get(line.getOperationKey());
+        boolean mayStayUnpaid = verdict.getVerdict() == LineVerdict.REFUSED
+                || (stored != null && RefundIntake.isUnpaidOperatorRequest(stored));
+        return batch.getUploadedBy() == null && verdict.getPaymentId() != null && mayStayUnpaid
+                ? CheckedLine.NO_PROVIDER
+                : null;
     }
 
     private List<BatchLinesRecord> readChunkAndLoadKeys(DSLContext sql) {

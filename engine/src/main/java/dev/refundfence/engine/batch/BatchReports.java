@@ -16,6 +16,7 @@ import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static final int LINES_PER_PAGE = 1_000;
     private static final Duration PACE_WINDOW = Duration.ofMinutes(1);
-    static final List<String> CLOSED_STATES = Stream.of(RefundState.values())
+    private static final List<String> CLOSED_STATES = Stream.of(RefundState.values())
             .filter(RefundState::isClosed)
             .map(RefundState::word)
             .toList();
@@ -161,7 +162,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 isClosedRefundOf(row.getId()),
                 REFUND_JOBS.CLOSED_AT.gt(since));
-        int payable = BatchRows.totals(row).stream().mapToInt(Total::lines).sum();
+        int payable = BatchRows.countPayableLines(row);
         Duration timePerRefund = ended > BatchRows.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)
                 : minSendingTime(row).dividedBy(Math.max(1, payable));
@@ -217,17 +218,36 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .and(BATCHES.RUNNER_UNTIL.isNull().or(BATCHES.RUNNER_UNTIL.lt(since)))
                 .fetch()
                 .stream()
-                .filter(row -> BatchRows.hasLinesToAcceptOrCancel(row) || !hadOpenRefundSince(sql, row.getId(), since))
+                .filter(row -> !waitsForItsRefunds(sql, row, since))
                 .map(BatchesRecord::getId)
                 .toList();
     }
 
-    private static boolean hadOpenRefundSince(DSLContext sql, long id, Instant since) {
+    private static boolean waitsForItsRefunds(DSLContext sql, BatchesRecord row, Instant since) {
+        Condition awaited = isOpenRefundOf(row.getId());
+        if (BatchRows.hasLinesToAcceptOrCancel(row)) {
+            if (row.getState() != BatchState.RUNNING) {
+                return false;
+            }
+            // Further lines wait only for refunds that are queued or being sent.
+            awaited = awaited.and(DSL.or(
+                    REFUND_JOBS.LANE.eq(Lane.BULK).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW)),
+                    REFUND_JOBS.LANE.eq(Lane.ADMITTED),
+                    REFUND_JOBS.STATE.eq(RefundState.RUNNING)));
+        }
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                DSL.or(
-                        REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED_STATES)),
-                        isClosedRefundOf(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+                awaited.or(isClosedRefundOf(row.getId()).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+    }
+
+    /** By currency, the sum of the payable lines for this provider that have not become refunds yet. Reads each of those lines. */
+    public List<Money> unacceptedSums(long id, String provider) {
+        return transactions.read(sql -> sql.select(DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR), BATCH_VERDICTS.CURRENCY)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(id), BATCH_VERDICTS.WAITING_AT.eq(provider))
+                .groupBy(BATCH_VERDICTS.CURRENCY)
+                .orderBy(BATCH_VERDICTS.CURRENCY)
+                .fetch(sum -> new Money(sum.value1().longValueExact(), sum.value2())));
     }
 
     /** The batch's oldest open refunds that wait for {@code cause}, so that operators can decide them together. */
@@ -330,6 +350,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return row.getCancelledLines().equals(row.getLineCount())
                 ? LineResult.Outcome.CANCELLED
                 : LineResult.Outcome.WAITING;
+    }
+
+    static Condition isOpenRefundOf(long id) {
+        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED_STATES));
     }
 
     private static Condition isClosedRefundOf(long id) {

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +9,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.util.List;
@@ -37,6 +39,19 @@ final class BatchRows {
     static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
         int handledLines = row.getState() == BatchState.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return handledLines < row.getLineCount();
+    }
+
+    /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
+    static List<RefundJobsRecord> readTrialRefunds(DSLContext sql, BatchesRecord row) {
+        return sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
+                .orderBy(REFUND_JOBS.CREATED_AT)
+                .limit(TRIAL_LINES)
+                .fetch();
+    }
+
+    static int countPayableLines(BatchesRecord row) {
+        return totals(row).stream().mapToInt(BatchReports.Total::lines).sum();
     }
 
     /** Changes the state of a locked row, and writes all its changed columns. */

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -25,13 +24,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Does the background work of all open batches, one bounded step of each in turn (docs/explanation/batches.md). It
- * remembers nothing between steps. A step commits only if the batch's line cursor is still the one that it has read. So
+ * remembers nothing between steps. A step commits only if no other runner has handled its lines meanwhile. So
  * a process may die at any point, and any number may run at once. A failed step is retried, and
  * {@link BatchReports#stuckBatchIds} reports a batch whose steps keep failing. Thread-safe.
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
-    private static final int LINES_PER_CANCEL_CHUNK = 100;
+    private static final int CANCELS_PER_STEP = 300;
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -60,7 +59,7 @@ public final class BatchRunner {
                         : new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId()));
     }
 
-    /** Gives each started batch a due state change, or accepts or cancels a chunk. Calls no provider. True if any batch made progress. */
+    /** Gives each started batch a due state change, or accepts or cancels some lines. Calls no provider. True if any batch made progress. */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
                 List.of(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED), this::advanceStartedBatch);
@@ -104,41 +103,41 @@ public final class BatchRunner {
         if (changed) {
             return true;
         }
-        var acceptance = new BatchAcceptance(transactions, intake);
         boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
         boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
+        var acceptance = new BatchAcceptance(transactions, intake, providers, batch, mayHaveLostLines);
         if (batch.getState() != BatchState.CANCELLED) {
-            return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.acceptChunk(batch, mayHaveLostLines);
+            return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.step();
         }
         if (batch.getCancelledLines().equals(batch.getLineCount())) {
             return false;
         }
         // The remaining lines may have been paid in commits that a failover has lost, so they become refunds despite
         // the cancel. They are never sent, but the provider is asked about each before it is closed as cancelled.
-        return (mayHaveLostLines && acceptance.acceptChunk(batch, true)) || cancelChunk(batch);
+        return mayHaveLostLines ? acceptance.step() : cancelUnsentRefunds(batch);
     }
 
     /**
-     * Cancels the unsent refunds of the next lines. Each refund is cancelled under its row's lock, so no worker can start to send it
-     * meanwhile. Returns whether {@code cancelled_lines} has advanced.
+     * Cancels the batch's unsent refunds, each under its payment's lock, so no worker can start to send it meanwhile. They are few, unless
+     * many are held, in review or in doubt. Returns whether anything has changed.
      */
-    private boolean cancelChunk(BatchesRecord batch) {
-        int from = batch.getCancelledLines();
-        int until = Math.min(from + LINES_PER_CANCEL_CHUNK, batch.getAcceptedLines());
-        List<Long> unsent = transactions.read(sql -> sql.selectDistinct(REFUND_JOBS.ID)
-                .from(BATCH_LINES.forceIndex("PRIMARY"))
-                .straightJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
-                .on(REFUND_JOBS.CALLER.eq(batch.getCaller()), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
-                .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.between(from + 1, until))
-                .and(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
+    private boolean cancelUnsentRefunds(BatchesRecord batch) {
+        List<Long> unsent = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(BatchReports.isOpenRefundOf(batch.getId()))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNull())
-                .and(REFUND_JOBS.CLOSED_AT.isNull())
+                .and(REFUND_JOBS.CANCEL_REQUESTED.isFalse())
                 .fetch(REFUND_JOBS.ID));
-        unsent.forEach(id -> transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id))));
-        int cursor = until == batch.getAcceptedLines() ? batch.getLineCount() : until;
+        int cancelled = 0;
+        for (long id : unsent) {
+            if (transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id)))
+                    && ++cancelled == CANCELS_PER_STEP) {
+                return true;
+            }
+        }
         return transactions.write(sql -> sql.update(BATCHES)
-                        .set(BATCHES.CANCELLED_LINES, cursor)
-                        .where(BATCHES.ID.eq(batch.getId()), BATCHES.CANCELLED_LINES.eq(from))
+                        .set(BATCHES.CANCELLED_LINES, batch.getLineCount())
+                        .where(BATCHES.ID.eq(batch.getId()), BATCHES.CANCELLED_LINES.lt(batch.getLineCount()))
                         .and(BATCHES.ACCEPTED_LINES.eq(batch.getAcceptedLines()))
                         .execute())
                 == 1;

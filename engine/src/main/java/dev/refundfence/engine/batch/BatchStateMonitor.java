@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a top-up, and ends with
- * its last refund. It also ends the batch's <em>trial</em>: only the first ten refunds are sent until it is clear that most of them do not
+ * its last refund. It also ends the batch's <em>trial</em>: only the first ten lines are accepted until it is clear that most of them do not
  * fail for the same cause.
  *
  * @param row the batch's row, locked in the transaction of {@code sql}
@@ -71,7 +71,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         // would pause a resumed batch at once.
         String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return providerLackingBalance == null
-                ? row.getTrialUntil() != null && endTrialIfDecided()
+                ? row.getOnTrial() && endTrialIfDecided()
                 : pause(BatchPauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
@@ -81,10 +81,7 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
      * be sent. Refunds that are retried during an outage do not count as failed.
      */
     private boolean endTrialIfDecided() {
-        Instant until = row.getTrialUntil();
-        List<RefundJobsRecord> trialRefunds = sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
-                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()), REFUND_JOBS.CREATED_AT.le(until))
-                .fetch();
+        List<RefundJobsRecord> trialRefunds = BatchRows.readTrialRefunds(sql, row);
         Map.Entry<String, Long> commonest = trialRefunds.stream()
                 .flatMap(refund -> Stream.ofNullable(
                         refund.getFailureCode() == null
@@ -97,25 +94,23 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
                 .max(Map.Entry.comparingByValue())
                 .orElse(Map.entry("", 0L));
         long awaitingResult = trialRefunds.stream()
-                .filter(refund -> mustTrialWaitFor(refund, until))
-                .count();
+                        .filter(BatchStateMonitor::mustTrialWaitFor)
+                        .count()
+                + (BatchRows.hasLinesToAcceptOrCancel(row) ? BatchRows.TRIAL_LINES - trialRefunds.size() : 0);
         boolean mostFailedForOneCause = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
         if (!mostFailedForOneCause && commonest.getValue() + awaitingResult > BatchRows.TRIAL_LINES / 2) {
             return false;
         }
         row.setOnTrial(false);
-        row.setTrialUntil(null);
         return mostFailedForOneCause ? pause(BatchPauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
     }
 
-    // Until the trial ends, the dispatcher starts no refund that became due after trialUntil. The trial must not wait
-    // for such a refund, or it would never end.
-    private static boolean mustTrialWaitFor(RefundJobsRecord refund, Instant trialUntil) {
+    // A refund that is held, pending or to be retried may take days, so the trial waits only for first attempts.
+    private static boolean mustTrialWaitFor(RefundJobsRecord refund) {
         return switch (refund.getState()) {
             case RUNNING -> true;
             case READY ->
-                refund.getLane() == Lane.ADMITTED
-                        || (refund.getLane() == Lane.BULK && !refund.getDueAt().isAfter(trialUntil));
+                refund.getLane() == Lane.ADMITTED || (refund.getLane() == Lane.BULK && refund.getAttempt() == 0);
             case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
         };
     }
@@ -130,14 +125,11 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     private boolean areAllLinesFinal() {
         return !BatchRows.hasLinesToAcceptOrCancel(row)
                 && !sql.fetchExists(
-                        REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                        REFUND_JOBS.BATCH_ID.eq(row.getId()),
-                        REFUND_JOBS.BATCH_STATUS.notIn(BatchReports.CLOSED_STATES));
+                        REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), BatchReports.isOpenRefundOf(row.getId()));
     }
 
     private void endAndPublishEvent() {
         row.setEndedAt(DatabaseClock.read(sql));
-        row.setTrialUntil(null);
         if (row.getState() == BatchState.CANCELLED) {
             row.update();
         } else {

@@ -147,6 +147,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             }
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
+            row.setOnTrial(BatchRows.countPayableLines(row) > BatchRows.TRIAL_LINES);
             row.setEpoch(readDatabaseEpoch(sql));
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
@@ -206,7 +207,6 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 }
                 row.setSha256(null);
                 row.setOnTrial(false);
-                row.setTrialUntil(null);
                 row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
                 BatchRows.changeState(sql, row, BatchState.CANCELLED, actor.name(), reason);
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);

@@ -10,6 +10,7 @@ import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
@@ -17,19 +18,63 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of {@code batch_lines} together with its row of {@code batch_verdicts}. */
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
+    /** The {@code waiting_at} of a caller's line that pays nothing, until its payment has a note of that. */
+    static final String NO_PROVIDER = "";
+
+    /** The first lines that wait for this provider, at most {@code limit}, in the file's order. */
+    static List<CheckedLine> readWaiting(DSLContext sql, long batchId, String provider, int limit) {
+        return read(sql, "ix_batch_verdicts_waiting", batchId, BATCH_VERDICTS.WAITING_AT.eq(provider), limit);
+    }
 
     /** At most {@code limit} lines after {@code afterLine}, in the file's order. A null verdict selects all. */
     static List<CheckedLine> readPage(
             DSLContext sql, long batchId, @Nullable LineVerdict verdict, int afterLine, int limit) {
+        return read(
+                sql,
+                verdict == null ? "PRIMARY" : "ix_batch_verdicts_verdict",
+                batchId,
+                BATCH_VERDICTS
+                        .LINE
+                        .gt(afterLine)
+                        .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict)),
+                limit);
+    }
+
+    private static List<CheckedLine> read(DSLContext sql, String index, long batchId, Condition which, int limit) {
         return sql.select(BATCH_LINES, BATCH_VERDICTS)
-                .from(BATCH_VERDICTS.forceIndex(verdict == null ? "PRIMARY" : "ix_batch_verdicts_verdict"))
+                .from(BATCH_VERDICTS.forceIndex(index))
                 .straightJoin(BATCH_LINES)
                 .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
-                .where(BATCH_VERDICTS.BATCH_ID.eq(batchId), BATCH_VERDICTS.LINE.gt(afterLine))
-                .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(batchId), which)
                 .orderBy(BATCH_VERDICTS.LINE)
                 .limit(limit)
                 .fetch(Records.mapping(CheckedLine::new));
+    }
+
+    /** Takes the line out of its queue. Returns false if another runner has done so. */
+    boolean stopWaiting(DSLContext sql) {
+        return sql.update(BATCH_VERDICTS)
+                        .setNull(BATCH_VERDICTS.WAITING_AT)
+                        .where(isThisLine(), BATCH_VERDICTS.WAITING_AT.isNotNull())
+                        .execute()
+                == 1;
+    }
+
+    void storeKnown(DSLContext sql) {
+        sql.update(BATCH_VERDICTS)
+                .set(BATCH_VERDICTS.VERDICT, LineVerdict.KNOWN)
+                .where(isThisLine())
+                .execute();
+    }
+
+    void storeRefused(DSLContext sql, String code, String message) {
+        var change = new BatchVerdictsRecord();
+        markRefused(change, code, message);
+        sql.update(BATCH_VERDICTS).set(change).where(isThisLine()).execute();
+    }
+
+    private Condition isThisLine() {
+        return BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()).and(BATCH_VERDICTS.LINE.eq(checked.getLine()));
     }
 
     LineVerdict verdict() {

@@ -167,21 +167,21 @@ final class CheckedPayments implements KnownPayments {
      * this batch too is left out, because one key is paid only once.
      */
     private List<UnacceptedLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
-        Map<Long, Integer> acceptedLines = sql.select(BATCHES.ID, BATCHES.ACCEPTED_LINES)
+        List<Long> others = sql.select(BATCHES.ID)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
                 .and(BATCHES.STATE.ne(BatchState.CANCELLED))
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
-                .fetchMap(BATCHES.ID, BATCHES.ACCEPTED_LINES);
+                .fetch(BATCHES.ID);
         var own = BATCH_LINES.as("own");
         List<UnacceptedLine> pendingLines = new ArrayList<>();
-        acceptedLines.forEach((other, accepted) ->
+        others.forEach(other ->
                 pendingLines.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
                         .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                         .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                         .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
                         .where(BATCH_VERDICTS.BATCH_ID.eq(other), BATCH_VERDICTS.PAYMENT_ID.in(ids))
-                        .and(BATCH_VERDICTS.LINE.gt(accepted))
+                        .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
                         .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
                         .andNotExists(DSL.selectOne()
                                 .from(own.forceIndex("ix_batch_lines_key"))

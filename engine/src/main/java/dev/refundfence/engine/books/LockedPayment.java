@@ -1,16 +1,12 @@
 package dev.refundfence.engine.books;
 
-import static dev.refundfence.engine.schema.Tables.DISPUTE_REPORTS;
-import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 
 import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
@@ -19,7 +15,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +25,6 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record;
-import org.jooq.Record1;
 import org.jooq.SelectWhereStep;
 import org.jooq.Table;
 import org.jooq.exception.DataAccessException;
@@ -106,16 +100,6 @@ public final class LockedPayment {
                         .toList();
         List<LockedPayment> found = lock(sql, PAYMENTS, PaymentTables.isPayment(caller, paymentId), lockOnRestart);
         return found.isEmpty() ? null : found.getFirst();
-    }
-
-    /** Locks these payments of the caller, and skips those that are unregistered or locked by others. Returns them by payment id. */
-    public static Map<String, LockedPayment> lockSkippingBusy(DSLContext sql, String caller, List<String> paymentIds) {
-        noteLockAndMayWait(sql);
-        return selectWithTime(sql, PAYMENTS.forceIndex("PRIMARY"))
-                .where(PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(paymentIds))
-                .forUpdate()
-                .skipLocked()
-                .fetchMap(PAYMENTS.PAYMENT_ID, row -> hold(sql, row));
     }
 
     public static LockedPayment lockExisting(DSLContext sql, String caller, String paymentId) {
@@ -205,54 +189,6 @@ public final class LockedPayment {
                 : new StoredPayment(payment, 0, 0, 0, 0, false);
     }
 
-    /** As {@link #insert}, for many payments of one account. Only a payment with earlier reports needs statements of its own. */
-    public static void insertAll(DSLContext sql, List<Payment> payments) {
-        noteLockAndMayWait(sql);
-        Instant now = DatabaseClock.read(sql);
-        List<PaymentsRecord> rows = payments.stream().map(PaymentTables::newRow).toList();
-        rows.forEach(row -> row.setCreatedAt(now));
-        Inserts.all(sql, rows);
-        Set<String> reported = idsWithEarlierReports(
-                sql, payments.stream().map(Payment::providerRef).toList());
-        payments.stream()
-                .map(Payment::providerRef)
-                .filter(at -> reported.contains(at.providerPaymentId()))
-                .forEach(at -> applyEarlierReports(sql, at));
-    }
-
-    /** The provider ids for which {@link #applyEarlierReports} may find something. FOR UPDATE waits for reports that are being stored. */
-    private static Set<String> idsWithEarlierReports(DSLContext sql, List<Payment.ProviderRef> payments) {
-        Payment.ProviderRef account = payments.getFirst();
-        List<String> ids =
-                payments.stream().map(Payment.ProviderRef::providerPaymentId).toList();
-        Set<String> reported = new HashSet<>();
-        reported.addAll(sql.select(OUTFLOWS.PROVIDER_PAYMENT_ID)
-                .from(OUTFLOWS.forceIndex("ix_outflows_provider_payment"))
-                .where(OUTFLOWS.PROVIDER_PAYMENT_ID.in(ids))
-                .forUpdate()
-                .fetch(Record1::value1));
-        reported.addAll(sql.select(OUTFLOWS.OTHER_PAYMENT_ID)
-                .from(OUTFLOWS.forceIndex("ix_outflows_other_payment"))
-                .where(OUTFLOWS.OTHER_PAYMENT_ID.in(ids))
-                .forUpdate()
-                .fetch(Record1::value1));
-        reported.addAll(sql.select(READ_REQUESTS.PROVIDER_PAYMENT_ID)
-                .from(READ_REQUESTS.forceIndex("PRIMARY"))
-                .where(READ_REQUESTS.PROVIDER_PAYMENT_ID.in(ids))
-                .and(READ_REQUESTS.PROVIDER.eq(account.provider()))
-                .and(READ_REQUESTS.PROVIDER_ACCOUNT.eq(account.account()))
-                .forUpdate()
-                .fetch(Record1::value1));
-        reported.addAll(sql.select(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID)
-                .from(DISPUTE_REPORTS.forceIndex("PRIMARY"))
-                .where(DISPUTE_REPORTS.PROVIDER_PAYMENT_ID.in(ids))
-                .and(DISPUTE_REPORTS.PROVIDER.eq(account.provider()))
-                .and(DISPUTE_REPORTS.PROVIDER_ACCOUNT.eq(account.account()))
-                .forUpdate()
-                .fetch(Record1::value1));
-        return reported;
-    }
-
     /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
     private static boolean applyEarlierReports(DSLContext sql, Payment.ProviderRef at) {
         boolean any = Outflows.attachEarlierOutflows(sql, at);
@@ -314,12 +250,15 @@ public final class LockedPayment {
         row.setMarkedDisputed(disputed);
     }
 
-    /** Notes that a refund request for this payment is refused now. Returns false, and changes nothing, if one was refused before. */
-    public boolean recordFirstRefusalTime() {
-        if (row.getFirstRefusedAt() != null) {
+    /**
+     * Notes that a refund request for this payment is refused. A batch's line was requested when its file was uploaded. Returns false, and
+     * changes nothing, if an older request was refused.
+     */
+    public boolean recordRefusalOfRequestMadeAt(Instant requestedAt) {
+        if (row.getFirstRefusedAt() != null && !requestedAt.isBefore(row.getFirstRefusedAt())) {
             return false;
         }
-        row.setFirstRefusedAt(lockedAt);
+        row.setFirstRefusedAt(requestedAt);
         if (!row.getPlain()) {
             markForRecount();
         }
@@ -388,36 +327,13 @@ public final class LockedPayment {
         needsRecount = true;
     }
 
-    /** Performs the pending {@link #markForRecount}s of several payments of one caller, reading all their books with the same queries. */
-    public static void recountTogether(DSLContext sql, String caller, Collection<LockedPayment> payments) {
-        List<LockedPayment> pending =
-                payments.stream().filter(payment -> payment.needsRecount).toList();
-        if (pending.isEmpty()) {
-            return;
-        }
-        Map<String, PaymentBooks> all = PaymentTables.readBooks(
-                sql, caller, pending.stream().map(payment -> payment.row).toList());
-        for (LockedPayment payment : pending) {
-            PaymentBooks books = Objects.requireNonNull(all.get(payment.row.getPaymentId()));
-            // Skip the query if the payment had no question for operators (it was plain), and has none now.
-            if (!payment.row.getPlain() || !books.cases().isEmpty()) {
-                Cases.replaceStoredCases(sql, payment.row, books.cases());
-            }
-            payment.storeRecountedBalance(books);
-        }
-    }
-
-    private void storeRecountedBalance(PaymentBooks all) {
-        PaymentTables.setBalance(row, all);
-        needsRecount = false;
-    }
-
     /** Writes the balance and the cases. It runs before every commit; call it earlier only to read them in the same transaction. */
     public void flush() {
         if (needsRecount) {
             PaymentBooks all = books();
             Cases.replaceStoredCases(sql, row, all.cases());
-            storeRecountedBalance(all);
+            PaymentTables.setBalance(row, all);
+            needsRecount = false;
             note(Change.RECORDS);
             if (row.getRefundedMinor() + row.getOutsideMinor() != asLocked.refundedMinor() + asLocked.outsideMinor()) {
                 note(Change.PAID_OUT);

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.dispatch;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.fence.BatchGate;
@@ -14,7 +13,6 @@ import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
@@ -23,28 +21,18 @@ import org.jspecify.annotations.Nullable;
  * @param caller the caller's name; empty for the outflow queue
  * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
- * @param trialUntil null unless the batch is sending its first refunds as a trial; refunds that became due after this time wait until the
- *     trial refunds have results
  */
-public record WorkQueue(
-        String provider,
-        String account,
-        Lane lane,
-        String caller,
-        long batchId,
-        Instant firstDueAt,
-        @Nullable Instant trialUntil) {
+public record WorkQueue(String provider, String account, Lane lane, String caller, long batchId, Instant firstDueAt) {
 
     // {0} is the batch's gate.
     // Each GROUP BY is a loose index scan: one index seek per queue, however long the queue is.
     private static final String QUEUE_HEADS_SQL = """
-            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at, batches.trial_until FROM (
+            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at FROM (
                 SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
                 FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
             ) q LEFT JOIN batches ON batches.id = q.queue_batch_id
-            WHERE (batches.trial_until IS NULL OR q.due_at <= batches.trial_until)
-                AND (batches.cancelled_lines = batches.line_count OR {0} = 'open')
-            UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at), NULL FROM (
+            WHERE batches.cancelled_lines = batches.line_count OR {0} = 'open'
+            UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at) FROM (
                 SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
                 UNION ALL SELECT provider, provider_account, MIN(read_due_at)
@@ -53,7 +41,7 @@ public record WorkQueue(
 
     /**
      * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch is
-     * listed again once all its lines are processed, for the refunds that were sent before and need another send.
+     * listed again once its unsent refunds are closed, for the refunds that were sent before and need another send.
      */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
@@ -64,8 +52,7 @@ public record WorkQueue(
                         REFUND_JOBS.LANE,
                         REFUND_JOBS.CALLER,
                         REFUND_JOBS.QUEUE_BATCH_ID,
-                        REFUND_JOBS.DUE_AT,
-                        BATCHES.TRIAL_UNTIL)
+                        REFUND_JOBS.DUE_AT)
                 .fetch()
                 .stream()
                 .filter(row -> row.value6() != null)
@@ -80,8 +67,7 @@ public record WorkQueue(
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
                 REFUND_JOBS.LANE.eq(lane),
                 REFUND_JOBS.CALLER.eq(caller),
-                REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId),
-                trialUntil == null ? DSL.noCondition() : REFUND_JOBS.DUE_AT.le(trialUntil));
+                REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId));
     }
 
     public boolean isOutflowQueue() {

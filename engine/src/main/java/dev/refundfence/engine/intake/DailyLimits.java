@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.DailyTotalsRecord;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
@@ -38,42 +37,6 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
     public AcceptAnswer.@Nullable Refused tryAddToDailyTotal(DSLContext sql, ValidRefundRequest request, Instant now) {
         return refuseIfOverLimit(
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
-    }
-
-    /** Adds many refunds of one caller to the day's total, which stays locked from the first refund until the commit. */
-    final class BatchTally {
-        private final DSLContext sql;
-        private final Instant now;
-        private final Map<String, Long> totalBeforeByCurrency = new HashMap<>();
-        private final Map<String, Long> addedByCurrency = new HashMap<>();
-
-        BatchTally(DSLContext sql, String caller) {
-            this.sql = sql;
-            this.now = DatabaseClock.read(sql);
-            Transactions.beforeCommit(
-                    sql,
-                    () -> addedByCurrency.forEach(
-                            (currency, minor) -> addToTodaysTotal(sql, caller, new Money(minor, currency), now)));
-        }
-
-        /**
-         * Counts the refund and returns null if it is within the limit. A refused refund is not counted, so the transaction may continue.
-         */
-        AcceptAnswer.@Nullable Refused tryAdd(ValidRefundRequest request) {
-            String caller = request.key().caller().value();
-            String currency = request.amount().currency();
-            long addedWithThisRefund = addedByCurrency.getOrDefault(currency, 0L)
-                    + request.amount().minor();
-            AcceptAnswer.Refused refusal = refuseIfOverLimit(
-                    request,
-                    () -> totalBeforeByCurrency.computeIfAbsent(
-                                    currency, any -> addToTodaysTotal(sql, caller, new Money(0, currency), now))
-                            + addedWithThisRefund);
-            if (refusal == null && totalBeforeByCurrency.containsKey(currency)) {
-                addedByCurrency.put(currency, addedWithThisRefund);
-            }
-            return refusal;
-        }
     }
 
     /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */

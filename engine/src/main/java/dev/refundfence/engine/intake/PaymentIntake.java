@@ -20,14 +20,9 @@ import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -86,51 +81,6 @@ public final class PaymentIntake {
                         sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
             }
         });
-    }
-
-    /**
-     * As {@link #register(Payment)} for many payments of one caller. New payments are inserted together, and one by one only after a
-     * conflict. Returns the refusals by payment id.
-     */
-    public Map<String, RegisterAnswer.Refused> registerAll(String caller, List<Payment> all) {
-        Set<Payment> stored =
-                transactions
-                        .read(sql -> PaymentTables.findAll(
-                                sql,
-                                caller,
-                                all.stream().map(Payment::paymentId).toList()))
-                        .stream()
-                        .map(PaymentTables::toPayment)
-                        .collect(Collectors.toSet());
-        Set<String> taken = stored.stream().map(Payment::paymentId).collect(Collectors.toCollection(HashSet::new));
-        Map<List<String>, List<Payment>> newByAccount = new HashMap<>();
-        List<Payment> oneByOne = new ArrayList<>();
-        for (Payment payment : all) {
-            List<String> account = List.of(
-                    payment.providerRef().provider(), payment.providerRef().account());
-            if (taken.add(payment.paymentId())) {
-                newByAccount.computeIfAbsent(account, any -> new ArrayList<>()).add(payment);
-            } else if (!stored.contains(payment)) {
-                oneByOne.add(payment);
-            }
-        }
-        for (List<Payment> together : newByAccount.values()) {
-            try {
-                transactions.write(sql -> {
-                    LockedPayment.insertAll(sql, together);
-                    return together;
-                });
-            } catch (DuplicateKeyException conflict) {
-                oneByOne.addAll(0, together);
-            }
-        }
-        Map<String, RegisterAnswer.Refused> refusals = new HashMap<>();
-        for (Payment payment : oneByOne) {
-            if (register(payment) instanceof RegisterAnswer.Refused refused) {
-                refusals.put(payment.paymentId(), refused);
-            }
-        }
-        return refusals;
     }
 
     private RegisterAnswer writeRefusingHistoryConflicts(Function<DSLContext, RegisterAnswer> work) {

@@ -39,8 +39,6 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -150,12 +148,11 @@ public final class RefundIntake {
      * Records when a request for this payment was first refused. From then on, money that leaves the payment may have paid that request,
      * and is checked as a possible double payment. Ignores an unknown payment.
      */
-    public void recordFirstRefusalTime(String caller, String paymentId) {
-        transactions.write(sql -> recordFirstRefusalTime(LockedPayment.lock(sql, caller, paymentId)));
-    }
-
-    private static boolean recordFirstRefusalTime(@Nullable LockedPayment payment) {
-        return payment != null && payment.recordFirstRefusalTime();
+    private void recordFirstRefusalTime(String caller, String paymentId) {
+        transactions.write(sql -> {
+            LockedPayment payment = LockedPayment.lock(sql, caller, paymentId);
+            return payment != null && payment.recordRefusalOfRequestMadeAt(payment.lockedAt);
+        });
     }
 
     /**
@@ -205,7 +202,6 @@ public final class RefundIntake {
      */
     public record BatchTerms(
             long id,
-            String caller,
             Instant uploadedAt,
             @Nullable String operator,
             boolean isApproved,
@@ -219,62 +215,26 @@ public final class RefundIntake {
     public record BatchRequest(
             ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
 
-    private record BatchContext(BatchTerms terms, BatchRequest line, DailyLimits.BatchTally dailyTally) {}
+    private record BatchContext(BatchTerms terms, BatchRequest line) {}
 
     /**
-     * Accepts a batch's lines in order, in the given transaction. A refusal is not stored, so that a corrected file can use the same key.
-     * Throws a {@link DuplicateKeyException} if a refund of another payment takes one of the keys meanwhile.
-     *
-     * @param lines at least one, with different keys
-     * @return the answers for the first lines: it stops before a line whose payment is locked, and after one that exceeds the daily limit
+     * Accepts a batch's line in the given transaction. A refusal is not stored, so that a corrected file can use the same key. After a
+     * refusal for the daily limit, the transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another
+     * payment takes the key meanwhile.
      */
-    public List<AcceptAnswer> acceptBatchLines(DSLContext sql, BatchTerms batch, List<BatchRequest> lines) {
-        List<ValidRefundRequest> requests =
-                lines.stream().map(BatchRequest::request).toList();
-        // Wait only for the first payment's lock, so that we never wait while holding another payment.
-        lockPayment(sql, requests.getFirst());
-        Map<String, LockedPayment> payments = LockedPayment.lockSkippingBusy(
-                sql,
-                batch.caller(),
-                requests.stream().map(ValidRefundRequest::paymentId).toList());
-        Map<String, RefundJobsRecord> taken = Jobs.findAll(
-                sql,
-                batch.caller(),
-                requests.stream()
-                        .map(request -> request.key().operationKey().value())
-                        .toList());
-
-        DailyLimits.BatchTally dailyTally = limits.new BatchTally(sql, batch.caller());
-        List<AcceptAnswer> answers = new ArrayList<>();
-        for (BatchRequest line : lines) {
-            ValidRefundRequest request = line.request();
-            LockedPayment payment = payments.get(request.paymentId());
-            if (payment == null && !answers.isEmpty()) {
-                break;
-            }
-            RefundJobsRecord stored = taken.get(request.key().operationKey().value());
-            AcceptAnswer answer = stored != null
-                    ? answerForStoredKey(sql, stored, request)
-                    : store(sql, payment, request, batch.operator(), new BatchContext(batch, line, dailyTally))
-                            .value();
-            answers.add(answer);
-            if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
-                break;
-            }
-            boolean isUnpaid = answer instanceof Conflict
-                    || answer instanceof Refused
-                    || (stored != null && isUnpaidOperatorRequest(stored));
-            if (batch.operator() == null && isUnpaid) {
-                recordFirstRefusalTime(payment);
-            }
-            Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
-        }
-        LockedPayment.recountTogether(sql, batch.caller(), payments.values());
-        return answers;
+    public AcceptAnswer acceptBatchLine(DSLContext sql, BatchTerms batch, BatchRequest line) {
+        ValidRefundRequest request = line.request();
+        LockedPayment payment = lockPayment(sql, request);
+        AcceptAnswer answer = Objects.requireNonNullElseGet(
+                replayIfStored(sql, request),
+                () -> store(sql, payment, request, batch.operator(), new BatchContext(batch, line))
+                        .value());
+        Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
+        return answer;
     }
 
     /**
-     * Why {@link #acceptBatchLines} would now refuse a new line; null if it would not. Locks and stores nothing.
+     * Why {@link #acceptBatchLine} would now refuse a new line; null if it would not. Locks and stores nothing.
      *
      * @param payment need not be registered yet; null if the line's payment is unknown
      * @param earlierMinor the sum of the batch's earlier lines for the same payment
@@ -426,8 +386,7 @@ public final class RefundIntake {
     }
 
     /**
-     * Validates and stores one request. For an operator's request or a batch line, a result that says "roll back" has written nothing, so
-     * the transaction may continue.
+     * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a refusal for the daily limit.
      */
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql,
@@ -466,11 +425,8 @@ public final class RefundIntake {
         if (refusal != null && !refusal.isStoredAsFailedRefund()) {
             return refuseWithoutStoring(sql, request, replayableRefusal(refusal));
         }
-        Refused tooLarge = refusal != null || (batch != null && batch.terms().isCancelled())
-                ? null
-                : batch == null
-                        ? limits.refuseIfAloneOverLimit(request)
-                        : batch.dailyTally().tryAdd(request);
+        boolean isOfCancelledBatch = batch != null && batch.terms().isCancelled();
+        Refused tooLarge = refusal != null || isOfCancelledBatch ? null : limits.refuseIfAloneOverLimit(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -515,8 +471,8 @@ public final class RefundIntake {
 
         // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
         // use up a caller's daily limit.
-        Refused overLimit =
-                operator == null && batch == null ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
+        boolean countsNow = batch == null ? operator == null : !isOfCancelledBatch;
+        Refused overLimit = countsNow ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))

@@ -25,12 +25,15 @@ import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -47,6 +50,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -118,6 +122,88 @@ class BatchRunTest {
         }
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 11));
+    }
+
+    @Test
+    void only_three_seconds_of_lines_are_queued_so_a_corrected_file_can_use_all_other_keys() {
+        long id = approvedAndPastItsTrial(tickets(40));
+        limitTo(4);
+
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
+        assertThat(shop.store.payments.find(SHOP, "order-23")).isEmpty();
+        shop.batches.cancel(id, ANN, "wrong amount");
+        shop.runWithoutSends();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(CANCELLED, 30));
+        assertThat(shop.reports.preview(shop.checked(ANN, tickets(40))).lines())
+                .contains(entry(LineVerdict.KNOWN, 22), entry(LineVerdict.READY, 18));
+    }
+
+    @Test
+    void refunds_that_are_not_due_take_no_room_in_the_queue() {
+        long id = approvedAndPastItsTrial(tickets(25));
+        limitTo(1);
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
+
+        shop.store.disputes.setDisputed(SHOP, "order-11", true);
+        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.finish(shop.store.claim(shop.job("k-12")));
+        shop.store.rows.execute(
+                "UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 HOUR WHERE id = " + shop.job("k-12"));
+        shop.runWithoutSends();
+
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
+    }
+
+    @Test
+    void a_full_queue_at_one_provider_holds_up_no_line_of_another() {
+        String payment = shop.store.payment();
+        var lines = new ArrayList<>(tickets(21));
+        lines.add(line("elsewhere", payment, 1_500L));
+        long id = approvedAndPastItsTrial(lines);
+        shop.store.asOwner(
+                "UPDATE batch_verdicts SET waiting_at = 'other', provider_account = 'other' WHERE line = 22");
+        shop.store.asOwner("UPDATE payments SET provider_account = 'other' WHERE payment_id = '" + payment + "'");
+        shop.store.asOwner("UPDATE batches SET totals = JSON_ARRAY_APPEND(totals, '$',"
+                + " JSON_SET(JSON_EXTRACT(totals, '$[0]'), '$.provider', 'other'))");
+        limitTo(1);
+
+        shop.runWithoutSends();
+
+        assertThat(shop.lines(id).subList(20, 22))
+                .extracting(LineResult::state)
+                .containsExactly(null, RefundState.READY);
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
+    }
+
+    @Test
+    void a_line_that_a_callers_preview_has_refused_is_noted_on_its_payment_at_the_start() {
+        String payment = shop.store.payment();
+        var lines = new ArrayList<>(tickets(11));
+        lines.add(line("too-much", payment, 20_000L));
+        long id = shop.checked(CALLER, lines);
+
+        shop.start(id, CALLER);
+        shop.runWithoutSends();
+
+        Instant refusedAt = shop.store.transactions.read(
+                sql -> PaymentTables.find(sql, SHOP.value(), payment).getFirstRefusedAt());
+        assertThat(refusedAt).isEqualTo(shop.batch(id).createdAt());
+    }
+
+    private long approvedAndPastItsTrial(List<BatchLine.Request> lines) {
+        long id = shop.approved(lines);
+        shop.runWithoutSends();
+        assertThat(shop.sendRound()).isEqualTo(10);
+        return id;
+    }
+
+    private void limitTo(double refundsPerSecond) {
+        int requests = SendRules.expectedRequests(shop.providers.get(LEDGER).contract(), false, Duration.ZERO);
+        shop.controls.change(
+                LEDGER, new Change(null, refundsPerSecond * requests, null), new AuditInfo("ann", "a real limit"));
     }
 
     @Test

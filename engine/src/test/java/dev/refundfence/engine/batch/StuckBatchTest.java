@@ -71,6 +71,17 @@ class StuckBatchTest {
     }
 
     @Test
+    void lines_that_no_runner_accepts_are_reported_when_the_queue_has_run_dry() {
+        long id = shop.approved(tickets(11));
+        shop.runWithoutSends();
+        shop.sendRound();
+        letTimePass();
+        shop.store.asOwner("UPDATE refund_jobs SET closed_at = closed_at - INTERVAL 3 MINUTE");
+
+        assertThat(stuck()).containsExactly(id);
+    }
+
+    @Test
     void a_cancel_or_an_end_that_no_runner_carries_out_is_reported() {
         long id = shop.approved(tickets(1));
         shop.runWithoutSends();

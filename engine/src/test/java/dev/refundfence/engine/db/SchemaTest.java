@@ -183,10 +183,19 @@ class SchemaTest {
             old.answered(answered, NextAction.SEND, StoreFixture.succeeded(answered));
             old.asOwner("UPDATE refund_jobs SET requested_by = 'ann' WHERE id = " + operators);
             old.asOwner("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + answered.jobId());
-            old.asOwner("ALTER TABLE batches DROP COLUMN unhandled_lines");
             old.asOwner(
                     "ALTER TABLE provider_controls DROP COLUMN slowed_until, DROP COLUMN breaker_opened_at,"
                             + " DROP COLUMN breaker_failed_probes, DROP COLUMN breaker_probe_at, DROP COLUMN breaker_probe_job_id");
+            old.asOwner("""
+                    INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, accepted_lines, totals,
+                        needs_approval, created_at, changed_by, changed_at)
+                    VALUES (1, 'shop', 'a.csv', '[]', ',', 'running', 4, 4, 1, '[]', FALSE, NOW(), 'shop', NOW())""");
+            old.asOwner("""
+                    INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
+                        (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
+            old.asOwner("ALTER TABLE batches DROP COLUMN unhandled_lines, ADD COLUMN trial_until DATETIME(6)");
+            old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
+            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at");
             old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");
             old.asOwner(
                     "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");
@@ -201,6 +210,10 @@ class SchemaTest {
             assertThat(old.rows.job(cancelled).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
             assertThat(old.rows.job(rejected).getWaitsFor()).isNull();
             assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
+            List<String> waitingAt =
+                    old.transactions.read(sql -> sql.fetch("SELECT waiting_at FROM batch_verdicts ORDER BY line")
+                            .getValues(0, String.class));
+            assertThat(waitingAt).containsExactly(null, "ledger", "", null);
         }
     }
 

@@ -196,13 +196,12 @@ class RefundIntakeTest {
                 .orElseThrow()
                 .payment()
                 .providerRef();
-        var terms = new RefundIntake.BatchTerms(1, StoreFixture.SHOP.value(), Instant.EPOCH, "ann", true, false, false);
+        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true, false, false);
         var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, 0);
 
-        List<AcceptAnswer> answers =
-                store.transactions.read(sql -> store.acceptances.acceptBatchLines(sql, terms, List.of(line)));
+        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, terms, line));
 
-        assertThat(((Accepted) answers.getFirst()).refund().waitsFor()).isEqualTo("held_disputed");
+        assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
     }
 
     @Test
