@@ -26,7 +26,7 @@ WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
 
 /* [jooq ignore stop] */
 
--- How many lines of an operator's batch were refused after its approval, and are not marked as handled yet.
+-- How many lines were refused after the batch's start, and are not marked as handled yet.
 ALTER TABLE batches ADD COLUMN unhandled_lines INT NOT NULL DEFAULT 0;
 CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
 
@@ -55,3 +55,6 @@ SET v.waiting_at = IF(v.verdict IN ('ready', 'looks_repeated'), v.provider, '')
 WHERE b.ended_at IS NULL AND v.line > b.accepted_lines AND v.payment_id IS NOT NULL
   AND (v.verdict IN ('ready', 'looks_repeated') OR b.uploaded_by IS NULL);
 /* [jooq ignore stop] */
+
+-- A hash of the refunds and outflows that the line's check saw (SeenMoney). Null if the payment was not registered then.
+ALTER TABLE batch_verdicts ADD COLUMN seen_money CHAR(32) NULL;

@@ -138,7 +138,7 @@ class BatchPagesTest {
         while (batch().endedAt() == null) {
             assertThat(runner().advanceStartedBatches()).isTrue();
         }
-        assertThat(ann.open("/desk").text()).contains(alert, "Lines refused after the approval: 1");
+        assertThat(ann.open("/desk").text()).contains(alert, "Lines refused after the start: 1");
 
         DeskClient.Page outdated = ann.open(page);
         set("unhandled_lines = 2");

@@ -7,9 +7,12 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -36,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the checked lines of a started batch into refunds, each shortly before its send. For example, at a provider that allows ten
- * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused.
+ * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused. A line whose
+ * payment's money has changed since the check is <em>set aside</em>: it is refused, and its key stays unused too.
  *
  * <p>A line waits for its provider in {@code batch_verdicts.waiting_at}. One transaction clears that column and stores the line's refund,
  * under the lock of the batch's row. So no line is accepted twice, or after a pause. Used for one step, by one thread.
@@ -57,6 +61,8 @@ record BatchAcceptance(
     private static final int MIN_LINES_QUEUED = 10;
     private static final int MAX_LINES_QUEUED = 1_000;
     private static final int LINES_PER_STEP = 50;
+    private static final String PAYMENT_CHANGED_MESSAGE =
+            "payment_id: money has left the payment or come back since the check; if this line is still owed, upload it again with the same key";
 
     private enum LineStep {
         DONE,
@@ -149,29 +155,82 @@ record BatchAcceptance(
             if (row == null || !line.stopWaiting(sql)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
-            AcceptAnswer answer = intake.acceptBatchLine(sql, batchTerms(), toRefundRequest(line));
-            if (answer instanceof AcceptAnswer.Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
+            boolean hasChanged = hasMoneyChanged(sql, line);
+            if (hasChanged && !mayHaveRun) {
+                refuse(sql, row, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
+            } else if (!storeRefundOrRefusal(sql, row, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
-            }
-            switch (answer) {
-                case AcceptAnswer.Accepted accepted -> {}
-                case AcceptAnswer.AlreadyAccepted known -> {
-                    line.storeKnown(sql);
-                    noteIfOperatorsMayReject(sql, line);
-                }
-                case AcceptAnswer.Conflict conflict ->
-                    refuse(sql, row, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
-                case AcceptAnswer.Refused refused
-                when registration instanceof RegisterAnswer.Refused cause ->
-                    refuse(sql, row, line, cause.code().word(), cause.message());
-                case AcceptAnswer.Refused refused ->
-                    refuse(sql, row, line, refused.code().word(), refused.message());
+            } else if (hasChanged) {
+                cancelUnlessPaid(sql, line);
             }
             if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
                 BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             }
             return TransactionResult.commit(LineStep.DONE);
         });
+    }
+
+    /**
+     * Locks the line's payment, and compares its money with what the check saw. False if the line's key is taken, because the line then
+     * pays nothing. After a failover only refunds are compared, because a new outflow may be a lost send of this batch.
+     */
+    private boolean hasMoneyChanged(DSLContext sql, CheckedLine line) {
+        LockedPayment payment = lockPayment(sql, line);
+        if (payment == null) {
+            return false;
+        }
+        BatchVerdictsRecord checked = line.checked();
+        var money = new SeenMoney(payment.allBooks(), batch.getId());
+        boolean hasChanged;
+        if (mayHaveRun) {
+            hasChanged = money.hasRefundAfter(checked.getNewestChecked());
+        } else if (checked.getSeenMoney() == null) {
+            hasChanged = money.hasChangedSince(batch.getCreatedAt(), checked.getNewestChecked());
+        } else {
+            hasChanged = !money.fingerprint().equals(checked.getSeenMoney());
+        }
+        return hasChanged && findRefund(sql, line) == null;
+    }
+
+    /** A line that a lost send may have paid cannot be set aside. Its refund is never sent, but is looked up and then cancelled. */
+    private void cancelUnlessPaid(DSLContext sql, CheckedLine line) {
+        RefundJobsRecord refund = findRefund(sql, line);
+        if (refund != null && batch.getId().equals(refund.getBatchId())) {
+            CancelRule.requestCancelIfSendMayBeLost(LockedRefund.lock(sql, refund.getId()));
+            noteRefusal(sql, line);
+        }
+    }
+
+    private @Nullable RefundJobsRecord findRefund(DSLContext sql, CheckedLine line) {
+        String key = Objects.requireNonNull(line.key());
+        return Jobs.findAll(sql, batch.getCaller(), List.of(key)).get(key);
+    }
+
+    /**
+     * Returns false if the line exceeds the daily limit; the transaction must then be rolled back. {@code registration} is null unless the
+     * line carries its payment.
+     */
+    private boolean storeRefundOrRefusal(
+            DSLContext sql, BatchesRecord row, CheckedLine line, @Nullable RegisterAnswer registration) {
+        switch (intake.acceptBatchLine(sql, batchTerms(), toRefundRequest(line))) {
+            case AcceptAnswer.Accepted accepted -> {}
+            case AcceptAnswer.AlreadyAccepted known -> {
+                line.storeKnown(sql);
+                noteIfOperatorsMayReject(sql, line);
+            }
+            case AcceptAnswer.Conflict conflict ->
+                refuse(sql, row, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            case AcceptAnswer.Refused refused
+            when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
+                return false;
+            }
+            case AcceptAnswer.Refused refused
+            when registration instanceof RegisterAnswer.Refused cause ->
+                refuse(sql, row, line, cause.code().word(), cause.message());
+            case AcceptAnswer.Refused refused ->
+                refuse(sql, row, line, refused.code().word(), refused.message());
+        }
+        return true;
     }
 
     /** Locks the batch's row; null if the batch was paused, resumed or cancelled since this step began. */
@@ -185,13 +244,9 @@ record BatchAcceptance(
 
     private void refuse(DSLContext sql, BatchesRecord row, CheckedLine line, String code, String message) {
         line.storeRefused(sql, code, message);
-        if (row.getUploadedBy() == null) {
-            noteRefusal(sql, line);
-        } else {
-            // A caller hears of refused lines by the event batch.finished. Operators hear only through the inbox.
-            row.setUnhandledLines(row.getUnhandledLines() + 1);
-            row.update();
-        }
+        noteRefusal(sql, line);
+        row.setUnhandledLines(row.getUnhandledLines() + 1);
+        row.update();
     }
 
     private void pauseForDailyLimit() {
@@ -226,9 +281,7 @@ record BatchAcceptance(
 
     /** A caller's line counts as refused if its key names an unpaid refund that an operator requested, and that operators may reject. */
     private void noteIfOperatorsMayReject(DSLContext sql, CheckedLine line) {
-        String key = Objects.requireNonNull(line.key());
-        RefundJobsRecord stored = Objects.requireNonNull(
-                Jobs.findAll(sql, batch.getCaller(), List.of(key)).get(key));
+        RefundJobsRecord stored = Objects.requireNonNull(findRefund(sql, line));
         if (batch.getUploadedBy() == null && RefundIntake.isUnpaidOperatorRequest(stored)) {
             noteRefusal(sql, line);
         }

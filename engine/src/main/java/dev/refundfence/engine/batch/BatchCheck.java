@@ -8,9 +8,12 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.CheckedPayments.ProjectedPayment;
+import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -217,6 +220,7 @@ final class BatchCheck {
         verdict.setProviderPaymentId(row.getProviderPaymentId());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
         verdict.setNewestChecked(payment.newestRefundId());
+        verdict.setSeenMoney(payment.books == null ? null : new SeenMoney(payment.books, batch.getId()).fingerprint());
         RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
         if (amountMinor == null) {
@@ -246,6 +250,13 @@ final class BatchCheck {
                 return null;
             }
             payment.row.setOutsideMinor(shown.get().outsideMinor());
+        } else if (hasUndecidedMoney(payment.row, payment.books)) {
+            CheckedLine.markRefused(
+                    verdict,
+                    RefusalCode.BALANCE_UNDECIDED.word(),
+                    "amount: another refund of the payment is open, or is reported and not confirmed, so \"all\" is not known yet;"
+                            + " give the amount, or upload the line again later");
+            return null;
         }
         long left = intake.mostThatIsAccepted(payment.row) - payment.earlierLinesMinor;
         if (left <= 0) {
@@ -256,6 +267,13 @@ final class BatchCheck {
             return null;
         }
         return left;
+    }
+
+    // Example: 4.50 of a ticket of 45.00 are reserved by a batch that is being cancelled. "All" would pay 40.50.
+    // During a dispute, "all" includes the reported money anyway.
+    private static boolean hasUndecidedMoney(PaymentsRecord row, PaymentBooks books) {
+        PaymentBooks.BalanceBreakdown balance = books.balance();
+        return balance.reserved() > 0 || (balance.reported() > 0 && !Disputes.isDisputed(row));
     }
 
     private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
@@ -278,7 +296,7 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict(
-                payments.isSameAmountPaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY);
+                payments.mayBePaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY);
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

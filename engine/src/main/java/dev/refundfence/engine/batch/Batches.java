@@ -216,7 +216,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /**
-     * Records that an operator has dealt with the lines that were refused after the approval. For example, Bob approves 300 tickets, and
+     * Records that an operator has dealt with the lines that were refused after the start. For example, Bob approves 300 tickets, and
      * one is refunded in the dashboard before its turn. The batch stays in the inbox until somebody has looked at that line.
      *
      * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If more were refused since, nothing changes

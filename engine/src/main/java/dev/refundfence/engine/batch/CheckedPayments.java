@@ -11,6 +11,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -124,10 +126,11 @@ final class CheckedPayments implements KnownPayments {
 
     /**
      * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
-     * in the provider's dashboard, or by a line of another open batch.
+     * in the provider's dashboard, or by a line of another open batch. Any amount counts that has left since a request was refused.
      */
-    boolean isSameAmountPaidOrPlanned(ProjectedPayment payment, long amountMinor) {
+    boolean mayBePaidOrPlanned(ProjectedPayment payment, long amountMinor) {
         return payment.hasPaidOrPendingAmountOf(amountMinor)
+                || (payment.books != null && new SeenMoney(payment.books, batchId).mayHavePaidRefusedRequest())
                 || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
     }
 
@@ -194,7 +197,12 @@ final class CheckedPayments implements KnownPayments {
         List<PaymentsRecord> rows = PaymentTables.findAll(sql, caller, ids);
         Map<String, PaymentBooks> books = rows.isEmpty() ? Map.of() : PaymentTables.readBooks(sql, caller, rows);
         Map<String, ProjectedPayment> entries = new HashMap<>();
-        rows.forEach(row -> entries.put(row.getPaymentId(), new ProjectedPayment(row, books.get(row.getPaymentId()))));
+        for (PaymentsRecord row : rows) {
+            PaymentBooks seen = Objects.requireNonNull(books.get(row.getPaymentId()));
+            // The row was read earlier, without a lock. A line's amount must follow from the money that it remembers.
+            PaymentTables.setBalance(row, seen);
+            entries.put(row.getPaymentId(), new ProjectedPayment(row, seen));
+        }
         List<Field<String>> paymentColumns = List.of(
                 BATCH_VERDICTS.PAYMENT_ID,
                 BATCH_VERDICTS.PROVIDER,

@@ -11,7 +11,8 @@ public enum LineVerdict implements LowerCaseEnum {
     READY,
     /**
      * The line will be paid, but may be a repeat: the same amount has already left its payment, or another open batch
-     * has a line for it. This happens when a file is exported again with new keys.
+     * has a line for it. This happens when a file is exported again with new keys. Any amount counts that has left since a request for
+     * the payment was refused.
      */
     LOOKS_REPEATED,
     /** A refund with the line's key and values exists already. The batch leaves that refund as it is, even if it was cancelled. */

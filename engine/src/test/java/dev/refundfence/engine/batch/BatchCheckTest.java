@@ -26,6 +26,7 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.ReportedRefund;
@@ -35,6 +36,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A batch pays what its approver saw, and no debt that somebody else has paid since. */
 @Tag("service")
@@ -192,10 +195,8 @@ class BatchCheckTest {
 
     @Test
     void a_line_that_has_come_to_need_an_approval_waits_for_its_own() {
-        shop.approvalAbove = Map.of("EUR", 5_000L);
-        String payment = shop.store.payment();
-        long id = shop.checked(CALLER, List.of(line("a", payment, 4_000L)));
-        shop.store.accepted(payment);
+        long id = shop.checked(CALLER, List.of(line("a", shop.store.payment(), 4_000L)));
+        shop.approvalAbove = Map.of("EUR", 3_000L);
 
         shop.start(id, CALLER);
         shop.runAndSend();
@@ -204,39 +205,98 @@ class BatchCheckTest {
         assertThat(shop.reports.openRefundsByCause(id, "held_approval", 10)).containsExactly(key("a"));
     }
 
-    @Test
-    void a_callers_refund_between_the_check_and_the_acceptance_stops_an_operators_line() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_refund_since_the_check_sets_the_line_aside_and_leaves_its_key_unused(boolean byOperator) {
         String shown = shop.store.payment();
         String unshown = shop.store.payment();
-        shop.finish(shop.store.claim(shop.store.accepted(shown)));
-        long id = shop.checked(ANN, List.of(line("shown", shown, 2_000L), line("unshown", unshown, 2_000L)));
+        long openAtCheck = shop.store.accepted(shown);
+        long id = shop.checked(
+                byOperator ? ANN : CALLER, List.of(line("shown", shown, 2_000L), line("unshown", unshown, 2_000L)));
+        shop.finish(shop.store.claim(openAtCheck));
         shop.finish(shop.store.claim(shop.store.accepted(unshown)));
 
         shop.start(id, BOB);
         shop.runAndSend();
 
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(NEEDS_PERSON, 1));
-        assertThat(shop.payouts("unshown")).isZero();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REFUSED, 1));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(null, "payment_changed");
+        assertThat(shop.store.acceptances.exists(key("unshown"))).isFalse();
+        assertThat(shop.batch(id).unhandledLines()).isOne();
     }
 
     @Test
-    void money_that_leaves_elsewhere_between_the_upload_and_the_acceptance_stops_the_line() {
-        shop.store.paymentIntake.register(new Payment(
-                SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
-        long id = shop.approved(tickets(1));
-        refundInDashboard("debit-1", 500);
+    void a_line_is_set_aside_if_one_refund_has_replaced_another_of_the_same_amount() {
+        String payment = shop.store.payment();
+        var first = StoreFixture.request(payment, 3_000);
+        shop.store.acceptances.accept(first);
+        long id = shop.approved(List.of(line("line", payment, 2_000L)));
+        new Cancellations(shop.store.transactions).cancel(first.key());
+        shop.store.acceptances.accept(StoreFixture.request(payment, 3_000));
 
         shop.runAndSend();
 
-        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
     }
 
-    private void refundInDashboard(String providerPaymentId, long minor) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_line_that_support_has_paid_in_parts_is_set_aside_and_stays_in_doubt_when_it_comes_again(
+            boolean isRegistered) {
+        if (isRegistered) {
+            shop.store.paymentIntake.register(new Payment(
+                    SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+        }
+        long id = shop.approved(tickets(1));
+        refundInDashboard("debit-1", 1_000, 500);
+        shop.runAndSend();
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
+
+        long again = shop.approved(List.of(line("k-1", "order-1", 1_500L)));
+        shop.runAndSend();
+
+        assertThat(shop.lines(again)).extracting(LineResult::verdict).containsExactly(LineVerdict.LOOKS_REPEATED);
+        assertThat(shop.outcomes(again)).containsOnly(entry(NEEDS_PERSON, 1));
+    }
+
+    @Test
+    void a_dispute_since_the_check_holds_the_line() {
+        String payment = shop.store.payment();
+        long id = shop.approved(List.of(line("line", payment, 2_000L)));
+        shop.store.disputes.setDisputed(SHOP, payment, true);
+        shop.store.disputes.storeChargeback(
+                LEDGER,
+                ACCOUNT,
+                new ReportedRefund(
+                        "dp", List.of("debit-" + payment), new Money(4_000, "EUR"), ReportedRefund.Status.PENDING));
+
+        shop.runAndSend();
+
+        assertThat(shop.reports.openRefundsByCause(id, "held_disputed", 10)).containsExactly(key("line"));
+    }
+
+    @Test
+    void all_is_refused_while_a_cancelled_batch_still_reserves_a_part() {
+        long wrong = shop.approved(List.of(carrying("wrong", "order-1", "debit-1", 450L)));
+        shop.runWithoutSends();
+        shop.batches.cancel(wrong, ANN, "4.50 instead of 45.00");
+
+        long early = shop.checked(ANN, List.of(line("early", "order-1", null)));
+        shop.runWithoutSends();
+        long later = shop.checked(ANN, List.of(line("later", "order-1", null)));
+
+        assertThat(shop.lines(early)).extracting(LineResult::code).containsExactly("balance_undecided");
+        assertThat(shop.lines(later)).extracting(LineResult::amount).containsExactly(new Money(10_000, "EUR"));
+    }
+
+    private void refundInDashboard(String providerPaymentId, long... amounts) {
         var dashboard = new DashboardProvider(providerPaymentId);
-        new EvidenceInbox(shop.store.transactions)
-                .store(
-                        Reports.webhooks(LEDGER, ACCOUNT, true),
-                        dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+        for (long minor : amounts) {
+            new EvidenceInbox(shop.store.transactions)
+                    .store(
+                            Reports.webhooks(LEDGER, ACCOUNT, true),
+                            dashboard.event(dashboard.make(null, minor), DashboardProvider.Form.FULL));
+        }
     }
 
     @Test
@@ -249,7 +309,7 @@ class BatchCheckTest {
             shop.runAndSend();
         }
 
-        assertThat(shop.outcomes(second)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.outcomes(second)).containsOnly(entry(REFUSED, 1));
         assertThat(shop.sends()).isOne();
     }
 
@@ -270,7 +330,8 @@ class BatchCheckTest {
         String shrunk = shop.store.payment();
         String moved = shop.store.payment();
         long id = shop.approved(List.of(line("rest", shrunk, null), line("moved", moved, 100L)));
-        shop.store.accepted(shrunk);
+        shop.store.paymentIntake.correct(new Payment(
+                SHOP, shrunk, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-" + shrunk), new Money(5_000, "EUR")));
         shop.store.paymentIntake.correct(new Payment(
                 SHOP, moved, new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-other"), new Money(10_000, "EUR")));
 

@@ -418,6 +418,23 @@ class BatchRunTest {
     }
 
     @Test
+    void after_a_failover_a_line_whose_payment_has_a_new_refund_is_looked_up_and_never_sent() {
+        String payment = shop.store.payment();
+        long id = shop.checked(CALLER, List.of(line("k-1", payment, 1_500L), line("k-2", payment, 2_000L)));
+        shop.finish(shop.store.claim(shop.store.accepted(payment)));
+        failOverAfterPayingFirstLine();
+
+        shop.start(id, CALLER);
+        for (int hour = 0; hour < 3; hour++) {
+            runAndLookUp(id);
+            shop.store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR,"
+                    + " called_at = called_at - INTERVAL 1 HOUR");
+        }
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 1));
+    }
+
+    @Test
     void no_refund_of_a_batch_is_sent_between_an_adoption_and_the_runners_pause() {
         long id = shop.approved(tickets(1));
         shop.store.watch().check();

@@ -195,7 +195,7 @@ class SchemaTest {
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
             old.asOwner("ALTER TABLE batches DROP COLUMN unhandled_lines, ADD COLUMN trial_until DATETIME(6)");
             old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
-            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at");
+            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at, DROP COLUMN seen_money");
             old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");
             old.asOwner(
                     "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");

@@ -276,6 +276,11 @@ public final class PaymentBooks {
         return captured;
     }
 
+    @Nullable
+    Instant firstRefusedAt() {
+        return firstRefusedAt;
+    }
+
     SummedRefunds summedRefunds() {
         return summedRefunds;
     }

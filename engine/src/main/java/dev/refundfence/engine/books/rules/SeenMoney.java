@@ -1,0 +1,80 @@
+package dev.refundfence.engine.books.rules;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
+import dev.refundfence.engine.types.OutflowKind;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/**
+ * A payment's money as a batch sees it: the refunds and outflows that are not the batch's own (docs/explanation/batches.md). Pure and
+ * immutable.
+ *
+ * <p>For example, the preview shows a line of 30.00, and the caller then refunds those 30.00 singly. The {@link #fingerprint} differs, so
+ * the line is not paid. It also differs if one refund of 30.00 fails and another is paid, although the balance is the same.
+ *
+ * @param books with every refund loaded
+ */
+public record SeenMoney(PaymentBooks books, long batchId) {
+
+    /** 32 hex digits. They stay the same when an open refund succeeds, and while a dispute is open. */
+    public String fingerprint() {
+        Stream<String> refunds = otherRefunds().map(refund -> "refund " + refund.id());
+        Stream<String> outflows = otherOutflows()
+                .filter(Outflow::lowersBalance)
+                .map(outflow -> "outflow " + outflow.id() + " " + books.countedMinor(outflow));
+        return Sha256.hex(Stream.concat(refunds, outflows).toList().toString()).substring(0, 32);
+    }
+
+    /**
+     * Replaces the fingerprint for a payment that was not registered at the check. Its registration brings in what was reported earlier,
+     * and that is no change. A refund that has come back always is one, because "all that is left" may have been counted without it.
+     */
+    public boolean hasChangedSince(Instant uploadedAt, long newestRefundIdAtCheck) {
+        return hasRefundAfter(newestRefundIdAtCheck)
+                || otherOutflows()
+                        .anyMatch(outflow -> outflow.lowersBalance()
+                                ? !outflow.wasPaidOrKnownBefore(uploadedAt)
+                                : outflow.kind() == OutflowKind.REFUND && outflow.countedAt() != null);
+    }
+
+    /** Whether another refund is open or paid that is newer than the one with this id. */
+    public boolean hasRefundAfter(long refundId) {
+        return otherRefunds().anyMatch(refund -> refund.id() > refundId);
+    }
+
+    /**
+     * Whether money has left the payment, or is about to, since a request for it was first refused. For example, a line of 30.00 was set
+     * aside because support had paid 20.00 and 10.00. The next preview must warn, although neither amount is the line's.
+     */
+    public boolean mayHavePaidRefusedRequest() {
+        Instant refusedAt = books.firstRefusedAt();
+        return refusedAt != null
+                && (otherRefunds().anyMatch(refund -> refund.requestedAt().isAfter(refusedAt))
+                        || otherOutflows()
+                                .anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(refusedAt)));
+    }
+
+    private Stream<Refund> otherRefunds() {
+        return books.refunds().stream().filter(refund -> isOpenOrPaid(refund) && !isOwn(refund));
+    }
+
+    // An open dispute is left out, because a win brings its money back. The line is accepted and held meanwhile.
+    private Stream<Outflow> otherOutflows() {
+        return books.outflows().stream()
+                .filter(outflow ->
+                        outflow.kind() != OutflowKind.DISPUTE || (outflow.isConfirmed() && !outflow.isPending()))
+                .filter(outflow -> {
+                    Refund refund = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
+                    return refund == null || !(isOwn(refund) || isOpenOrPaid(refund));
+                });
+    }
+
+    private boolean isOwn(Refund refund) {
+        return refund.batch() != null && refund.batch().id() == batchId;
+    }
+
+    private static boolean isOpenOrPaid(Refund refund) {
+        return !refund.state().isClosed() || refund.isReportedToCallerAsPaid();
+    }
+}
