@@ -73,7 +73,8 @@ final class DebtJudge {
                     && isLeftUnpaid(request)
                     && !lists(inbox, request.key)
                     && !violations.excuseIf(
-                            request.heard == Heard.FAILED && request.closedByHand, Excuse.ENDED_BY_OPERATORS)) {
+                            request.heard == Heard.FAILED && (request.closedByHand || request.isOfCancelledBatch),
+                            Excuse.ENDED_BY_OPERATORS)) {
                 violations.add("M11 the inbox lacks an unpaid refund that " + request.heard.words, request.key);
             }
         }

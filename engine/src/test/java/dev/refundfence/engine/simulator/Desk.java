@@ -48,7 +48,7 @@ final class Desk {
     static final String FIRST = "ann";
     static final String SECOND = "bob";
 
-    private static final OperatorPermissions STAFF = StoreFixture.staff(
+    static final OperatorPermissions STAFF = StoreFixture.staff(
             Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
             Product.THRESHOLDS);
 

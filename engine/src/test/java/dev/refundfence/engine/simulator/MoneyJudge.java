@@ -324,6 +324,7 @@ final class MoneyJudge {
     void reportedAsFailed(Request request) {
         boolean hasCause = request.refusal != null
                 || request.closedByHand
+                || request.isOfCancelledBatch
                 || request.inKronur
                 || truth.debit(request.payment()) == BankDebit.State.FAILED
                 || truth.hasPayout(
@@ -412,7 +413,7 @@ final class MoneyJudge {
     /** When all work has ended and the true file is uploaded, before its cases are closed. */
     void atRest(IntFunction<Books> books, List<Case> cases) {
         if (!truth.hasFault()) {
-            truth.requests(request -> request.heard == Heard.FAILED)
+            truth.requests(request -> request.heard == Heard.FAILED && !request.isOfCancelledBatch)
                     .forEach(request -> broken("M7 a refund fails without a fault", request.key));
         }
         compare("M4 ", books, cases);

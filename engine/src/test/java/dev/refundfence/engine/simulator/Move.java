@@ -15,6 +15,7 @@ import java.util.Set;
 record Move(Kind kind, String how, int which) {
 
     private static final String EUROS = "30 30 30 30 25 25 70 100 100";
+    private static final String LINES = "30 30 25 70 all all 30+30 30+all";
     private static final String DECISIONS =
             "nothing_moved book book_dashboard book_mistyped transfer transfer send_again look_again both_owed both_owed already_paid";
 
@@ -90,7 +91,17 @@ record Move(Kind kind, String how, int which) {
         CAPTURE_MORE(80, 8, "registered unregistered"),
         REPEAT_FIRST_PARCEL(15, 3, ""),
         MISREGISTER(5, 3, "id id too_much too_little currency"),
-        CORRECT(90, 10, "now now in_read");
+        CORRECT(90, 10, "now now in_read"),
+        // Batches
+        BATCH(100, 5, LINES),
+        OPERATORS_BATCH(50, 3, LINES),
+        START_BATCH(100, 15, ""),
+        RUN_BATCH(100, 15, "fully fully step"),
+        CANCEL_BATCH(40, 4, ""),
+        CORRECT_BATCH(80, 10, "same all");
+
+        /** These occur only in the themes of batches. */
+        static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CORRECT_BATCH);
 
         /** These occur only in the themes of a shop with a past. */
         static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);

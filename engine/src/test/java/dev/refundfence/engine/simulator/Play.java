@@ -51,6 +51,7 @@ final class Play implements Workers.Surroundings {
     private final Pauses pauses;
     private final BankDebit debit;
     private final Failover failover;
+    private final BatchFiles batches;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
     Play(Stage stage, Wiring wiring, Story story, IntFunction<Move> moves) {
@@ -80,6 +81,7 @@ final class Play implements Workers.Surroundings {
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
         failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver);
+        batches = new BatchFiles(truth, story, provider, product, registrar, shop, money, violations);
     }
 
     Result play() {
@@ -178,6 +180,12 @@ final class Play implements Workers.Surroundings {
             case REPEAT_FIRST_PARCEL -> registrar.repeatFirstParcel();
             case MISREGISTER -> registrar.makeMistake(move);
             case CORRECT -> registrar.correct(move);
+            case BATCH -> batches.upload(move, Asker.SHOP);
+            case OPERATORS_BATCH -> batches.upload(move, Asker.OPERATOR);
+            case START_BATCH -> batches.start(move);
+            case RUN_BATCH -> batches.run(move);
+            case CANCEL_BATCH -> batches.cancel(move);
+            case CORRECT_BATCH -> batches.uploadCorrected(move);
         };
     }
 
@@ -218,6 +226,10 @@ final class Play implements Workers.Surroundings {
             return false;
         }
         truth.hasTrouble |= truth.workerIsStalled;
+        if (batches.run()) {
+            workers.startAfresh();
+            workers.work();
+        }
         truth.say("Time passes: " + time + ".");
         workers.startAfresh();
         workers.pass(Duration.parse(time.endsWith("d") ? "P" + time : "PT" + time));
@@ -266,6 +278,7 @@ final class Play implements Workers.Surroundings {
         debts.atRest(workers.plan(), desk::inbox);
         debts.atEnd(workers.plan(), product::announcedOutsideMoney);
         progress.atEnd();
+        batches.atEnd();
     }
 
     private void uploadLastFile() {
@@ -288,7 +301,7 @@ final class Play implements Workers.Surroundings {
             if (round == MOST_ROUNDS) {
                 progress.neverRests();
             }
-            if (operators.answerAllRequests()) {
+            if (batches.run() || operators.answerAllRequests()) {
                 workers.startAfresh();
                 workers.work();
             } else if (!workers.nextRoundIsDone()) {

@@ -9,6 +9,8 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchProviders;
+import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.OutflowCalls;
@@ -30,6 +32,7 @@ import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
@@ -80,7 +83,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
- * The product as callers, providers and Temporal reach it. This class, {@link Desk} and {@link Stage} are the only ones that know the
+ * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones that know the
  * store. They translate and wire as the application does, and judge nothing.
  */
 class Product {
@@ -104,7 +107,8 @@ class Product {
     /** The columns are those of {@link Row}. */
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
-                   COALESCE(review_reason, waits_for), state, due_at IS NOT NULL OR (attempt = 0 AND first_sent_at IS NOT NULL),
+                   COALESCE(review_reason, waits_for), state,
+                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled')),
                    (SELECT type FROM outbox_events e WHERE e.job_id = j.id ORDER BY e.id DESC LIMIT 1)
               FROM refund_jobs j WHERE NOT refused
             UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
@@ -121,7 +125,7 @@ class Product {
     /**
      * One row of {@link #PLAN}. Of a payment, {@code id} is what is taken of it, and {@code state} is that of its requested read.
      *
-     * @param flag whether a refund is in the dispatcher's queue or was declared, a look-up is for a hint, or a payment is disputed
+     * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a look-up is for a hint, or a payment is disputed
      */
     private record Row(
             String kind,
@@ -245,6 +249,7 @@ class Product {
     final Api api;
     final Transactions transactions;
     final ProviderGateway gateway;
+    final BatchRunner batchRunner;
 
     private final Stage.Adapter adapter;
     private final RefundRequests requests;
@@ -280,12 +285,16 @@ class Product {
         payments = new Payments(transactions);
         // The read quota waits by the real clock.
         ProviderContract unlimited = contract.with(new ProviderContract.HttpLimits(LEASE, LEASE, 1e6));
-        requests = new RefundRequests(
-                StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS),
-                payments,
-                new Registrations(
-                        transactions,
-                        new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null)))));
+        RefundIntake intake = StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS);
+        Registrations registrations = new Registrations(
+                transactions, new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null))));
+        requests = new RefundRequests(intake, payments, registrations);
+        // The simulated providers show no merchant's balance, so the preview gets no provider to ask for one.
+        batchRunner = new BatchRunner(
+                transactions,
+                intake,
+                new BatchProviders(registrations, new Providers(Map.of()), new ProviderControls(transactions)),
+                Duration.ZERO);
         inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         Duration lease = providers.claimDuration(PROVIDER, LEASE);
@@ -466,6 +475,12 @@ class Product {
         RefundState state =
                 RefundState.of(stage.observe(query, row -> row.getString(1)).getFirst());
         return state == RefundState.SUCCEEDED ? Heard.SUCCEEDED : state.isClosed() ? null : Heard.ACCEPTED;
+    }
+
+    /** The batch of the refund with this key; null if there is no such refund, and zero for a single one. */
+    Long batchOf(String key) {
+        String query = "SELECT batch_id FROM refund_jobs WHERE operation_key = '" + key + "'";
+        return stage.observe(query, row -> row.getLong(1)).stream().findFirst().orElse(null);
     }
 
     Books books(int payment) {

@@ -141,8 +141,8 @@ final class Shop {
 
     /** Repeats each debt's last request under the same key, if it was refused and the debt is still open. */
     void repeatRefused() {
-        for (Request refused :
-                truth.requests(request -> request.asker == Asker.SHOP && request.heard == Heard.REFUSED)) {
+        for (Request refused : truth.requests(
+                request -> request.asker == Asker.SHOP && request.heard == Heard.REFUSED && !request.isLine)) {
             List<Request> ofDebt = truth.requests(request -> request.debt == refused.debt);
             if (ofDebt.getLast() == refused && ofDebt.stream().allMatch(request -> request.heard.isUnpaid())) {
                 truth.say("The shop repeats " + refused.key + ".");
@@ -189,8 +189,7 @@ final class Shop {
         if (!truth.requests(other -> other.acceptedAt > 0).isEmpty()) {
             listen();
         }
-        long unapproved = truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
-        request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
+        request.needsApproval = needsApproval(request.asker, payment, request.cents);
         Acceptance answer = registrar.ask(request);
         boolean wasPaid = request.heard == Heard.SUCCEEDED;
         if (answer == Acceptance.ACCEPTED) {
@@ -218,6 +217,11 @@ final class Shop {
             judge.overDailyLimit(request);
         }
         return true;
+    }
+
+    boolean needsApproval(Asker asker, int payment, long cents) {
+        long unapproved = truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
+        return asker == Asker.OPERATOR || cents + unapproved > Truth.THRESHOLD;
     }
 
     private static boolean isUnapproved(Request request) {

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /** Makes stories from seeds, plays them, and shrinks those that break an invariant. For one thread. */
 final class Simulator implements AutoCloseable {
 
+    /** The stories of this seed and all higher ones have batches. */
+    static final long FIRST_BATCH_SEED = 1_000_000_000_000_000L;
+
     private static final String ARCHETYPE = "archetype";
 
     /** A repeated one is likelier. */
@@ -68,7 +71,10 @@ final class Simulator implements AutoCloseable {
         String drawn =
                 PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
         Story story = new Story(System.getProperty("simulator.provider", drawn), List.of());
-        Theme theme = Theme.any(story.provider(), seed < 0, random);
+        Theme.Family family = seed < 0
+                ? Theme.Family.WITH_PAST
+                : seed < FIRST_BATCH_SEED ? Theme.Family.PLAIN : Theme.Family.WITH_BATCHES;
+        Theme theme = Theme.any(story.provider(), family, random);
         // Most doubts are about equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;
         List<Move> opening = theme.opening(random, amount);

@@ -89,6 +89,21 @@ class SimulatorTest {
     }
 
     @Test
+    void random_batches_break_no_invariant() throws IOException {
+        assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 30)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_do_other_batches() throws IOException {
+        long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
+
+        assertThat(Search.run(Simulator.FIRST_BATCH_SEED + from, Integer.getInteger("simulator.count", 2_000)))
+                .isEmpty();
+    }
+
+    @Test
     void a_short_ordinary_year_breaks_no_invariant() {
         playYears(100);
     }

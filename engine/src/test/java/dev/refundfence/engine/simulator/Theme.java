@@ -53,7 +53,21 @@ enum Theme {
     ODD_HISTORY(2, "ask_in_own_history? old_refund? old_transfer", "replay ask declare"),
     PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
     MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
-    LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover");
+    LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover"),
+    // Batches
+    PREVIEW_WAITS(4, "batch ask? dashboard? wait? start_batch run_batch correct_batch?", "ask start_batch"),
+    APPROVAL_WAITS(2, "operators_batch ask? dashboard? dispute? start_batch run_batch", "ask correct_batch"),
+    MONEY_RETURNS(2, "next_send? ask:25@2 dashboard? batch return? ask? start_batch run_batch", "return correct_batch"),
+    WRONG_FILE(3, "pause batch start_batch run_batch cancel_batch batch start_batch? resume?", "correct_batch"),
+    LINE_IN_TROUBLE(2, "next_send stall? batch start_batch run_batch cancel_batch?", "wake wait correct_batch"),
+    BATCH_IN_FAILOVER(1, "batch start_batch? replica_stops ask? failover cancel_batch? start_batch?", "ask wait");
+
+    /** Each has seeds of its own, so that a new theme changes no story of the other families. */
+    enum Family {
+        PLAIN,
+        WITH_PAST,
+        WITH_BATCHES
+    }
 
     private static final int MOST_TRIES = 80;
 
@@ -71,13 +85,15 @@ enum Theme {
     }
 
     /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
-    static Theme any(String provider, boolean withPast, Random random) {
+    static Theme any(String provider, Family family, Random random) {
         List<Theme> themes = Stream.of(values())
-                .filter(theme -> theme.hasPast() == withPast && theme.isPossibleAt(provider))
+                .filter(theme -> theme.family() == family && theme.isPossibleAt(provider))
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
         Theme drawn = themes.get(random.nextInt(themes.size()));
-        return random.nextBoolean() && !withPast && provider.equals(Story.ONLY_REFUNDER) ? TWO_PAYMENTS : drawn;
+        return random.nextBoolean() && family == Family.PLAIN && provider.equals(Story.ONLY_REFUNDER)
+                ? TWO_PAYMENTS
+                : drawn;
     }
 
     private boolean isPossibleAt(String provider) {
@@ -88,8 +104,19 @@ enum Theme {
         };
     }
 
-    private boolean hasPast() {
-        return compareTo(MOVES_IN) >= 0;
+    private Family family() {
+        if (compareTo(PREVIEW_WAITS) >= 0) {
+            return Family.WITH_BATCHES;
+        }
+        return compareTo(MOVES_IN) >= 0 ? Family.WITH_PAST : Family.PLAIN;
+    }
+
+    private boolean has(Kind kind) {
+        if (Kind.OF_THE_PAST.contains(kind)) {
+            return family() == Family.WITH_PAST;
+        }
+        // A file states its payments truly.
+        return family() == Family.WITH_BATCHES ? kind != Kind.MISSTATE_CURRENCY : !Kind.OF_BATCHES.contains(kind);
     }
 
     List<Move> opening(Random random, String amount) {
@@ -108,7 +135,7 @@ enum Theme {
         List<Kind> own = words(focus).stream().map(Theme::kind).toList();
         List<Kind> kinds = new ArrayList<>();
         for (Kind kind : Kind.values()) {
-            if (Kind.OF_THE_PAST.contains(kind) && !hasPast()) {
+            if (!has(kind)) {
                 continue;
             }
             boolean occurs = random.nextInt(100) < share(kind);

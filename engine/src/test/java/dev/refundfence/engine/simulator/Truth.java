@@ -184,6 +184,14 @@ final class Truth {
         /** Whether its caller was told that it is unpaid by commits that a failover has lost, and has not been told so again. */
         boolean unpaidEndIsLost;
 
+        /** Whether it is a line of a batch. */
+        boolean isLine;
+
+        boolean isOfCancelledBatch;
+
+        /** Whether its batch is being cancelled, so that the dispatcher skips it. */
+        boolean waitsForBatchRunner;
+
         boolean inKronur;
         boolean wasRefused;
         boolean approved;
@@ -242,7 +250,7 @@ final class Truth {
         }
 
         int payment() {
-            return debt / DEBTS_PER_PAYMENT;
+            return paymentOf(debt);
         }
 
         boolean everEndedUnpaid() {
@@ -338,7 +346,7 @@ final class Truth {
         }
 
         int payment() {
-            return debt / DEBTS_PER_PAYMENT;
+            return paymentOf(debt);
         }
 
         /** Whether the customer has this money or is getting it. */
@@ -370,6 +378,10 @@ final class Truth {
 
     boolean hasFault() {
         return hasTrouble || hasReturn;
+    }
+
+    static int paymentOf(int debt) {
+        return debt / DEBTS_PER_PAYMENT;
     }
 
     /** That debt of the present {@link #payment}. */

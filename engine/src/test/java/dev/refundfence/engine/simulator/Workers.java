@@ -164,7 +164,10 @@ final class Workers implements Product.Wire {
     }
 
     private Stream<Open> timers() {
-        return plan().refunds().stream().filter(open -> open.dueAt() != null && !turnedAway.contains(open));
+        return plan().refunds().stream()
+                .filter(open -> open.dueAt() != null
+                        && !turnedAway.contains(open)
+                        && !truth.request(open.key()).waitsForBatchRunner);
     }
 
     // After a failover the product may count other refunds towards the threshold than the shop does.

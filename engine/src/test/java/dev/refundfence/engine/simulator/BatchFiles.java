@@ -1,0 +1,371 @@
+package dev.refundfence.engine.simulator;
+
+import static dev.refundfence.engine.simulator.Truth.euros;
+
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.simulator.Truth.Asker;
+import dev.refundfence.engine.simulator.Truth.Doubt;
+import dev.refundfence.engine.simulator.Truth.Heard;
+import dev.refundfence.engine.simulator.Truth.Request;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
+ * refuses it, and every judge then applies to it. Until then, the shop may ask for the same debt singly. This class judges only what is
+ * special to lines: the invariants M13, M14 and P8 (docs/how-to/test.md).
+ */
+final class BatchFiles {
+
+    private static final int MOST_FILES = 3;
+
+    private static final class FileLine {
+        final String key;
+        final int debt;
+
+        /** Null for all that is left. */
+        final Long cents;
+
+        /** What the preview has said; null until then. */
+        LineResult shown;
+
+        /** What had happened to the payment's money at the check. */
+        String moneyAtCheck;
+
+        /** Null until the started batch has accepted or refused the line. */
+        Request request;
+
+        FileLine(String key, int debt, Long cents) {
+            this.key = key;
+            this.debt = debt;
+            this.cents = cents;
+        }
+
+        int payment() {
+            return Truth.paymentOf(debt);
+        }
+
+        boolean isPayable() {
+            return shown != null && shown.verdict().isPayable();
+        }
+
+        boolean isAccepted() {
+            return request != null && request.acceptedAt > 0;
+        }
+
+        boolean isSetAside() {
+            return isPayable() && request != null && request.acceptedAt == 0;
+        }
+    }
+
+    private static final class File {
+        long id;
+        Asker asker;
+        Instant uploadedAt;
+        List<FileLine> lines;
+        boolean isChecked;
+        boolean isStarted;
+        boolean isApproved;
+        boolean isCancelled;
+    }
+
+    private final Truth truth;
+    private final Provider provider;
+    private final Product product;
+    private final BatchDesk desk;
+    private final Registrar registrar;
+    private final Shop shop;
+    private final MoneyJudge money;
+    private final Violations violations;
+    private final Knowledge knowledge;
+    private final List<File> files = new ArrayList<>();
+
+    BatchFiles(
+            Truth truth,
+            Story story,
+            Provider provider,
+            Product product,
+            Registrar registrar,
+            Shop shop,
+            MoneyJudge money,
+            Violations violations) {
+        this.truth = truth;
+        this.provider = provider;
+        this.product = product;
+        this.registrar = registrar;
+        this.shop = shop;
+        this.money = money;
+        this.violations = violations;
+        desk = new BatchDesk(product);
+        knowledge = new Knowledge(truth, story);
+    }
+
+    /** A file with new keys, and one line for each amount of a move such as {@code 30+all}. */
+    boolean upload(Move move, Asker asker) {
+        List<FileLine> lines = new ArrayList<>();
+        for (String amount : move.how().split("\\+")) {
+            lines.add(new FileLine(
+                    "f" + (files.size() + 1) + "-" + (lines.size() + 1),
+                    truth.debt((move.which() + lines.size()) % Truth.SHOP_DEBTS),
+                    amount.equals("all") ? null : Long.valueOf(Long.parseLong(amount) * 100)));
+        }
+        shop.listen();
+        return lines.stream().allMatch(line -> isOwed(line.debt) && !waitsInAFile(line.debt)) && upload(asker, lines);
+    }
+
+    /**
+     * The last file comes again under the same keys, with the lines that it has left unused. Nobody asks why a line was set aside, so only
+     * the new preview can warn that its debt is paid.
+     */
+    boolean uploadCorrected(Move move) {
+        if (files.isEmpty()) {
+            return false;
+        }
+        File last = files.getLast();
+        shop.listen();
+        List<FileLine> lines = last.lines.stream()
+                .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.debt)))
+                .map(line -> new FileLine(line.key, line.debt, move.how().equals("all") ? null : line.cents))
+                .toList();
+        return !lines.isEmpty() && upload(last.asker, lines);
+    }
+
+    private boolean isOwed(int debt) {
+        return truth.requests(request -> request.debt == debt && !request.heard.isUnpaid())
+                .isEmpty();
+    }
+
+    private boolean waitsInAFile(int debt) {
+        return files.stream()
+                .filter(file -> !file.isCancelled)
+                .flatMap(file -> file.lines.stream())
+                .anyMatch(line -> line.debt == debt && line.request == null);
+    }
+
+    private boolean upload(Asker asker, List<FileLine> lines) {
+        if (files.size() == MOST_FILES) {
+            return false;
+        }
+        File file = new File();
+        file.asker = asker;
+        file.lines = lines;
+        file.id = desk.upload(
+                asker == Asker.OPERATOR,
+                lines.stream()
+                        .map(line -> desk.line(
+                                line.key, line.payment(), line.cents, !registrar.isRegistered(line.payment())))
+                        .toList());
+        file.uploadedAt = truth.now;
+        files.add(file);
+        truth.say("%s uploads file %d: %s."
+                .formatted(
+                        asker == Asker.OPERATOR ? "An operator" : "The shop",
+                        files.size(),
+                        lines.stream()
+                                .map(line -> "%s for debt %d as %s"
+                                        .formatted(line.cents == null ? "all" : euros(line.cents), line.debt, line.key))
+                                .toList()));
+        check();
+        return true;
+    }
+
+    /** A check that needs a silent provider is finished later. */
+    private void check() {
+        for (File file : files(any -> !any.isChecked && !any.isCancelled)) {
+            desk.check();
+            provider.endCall();
+            file.isChecked = desk.find(file.id).digest() != null;
+            for (LineResult shown : desk.lines(file.id)) {
+                FileLine line = file.lines.get(shown.line() - 1);
+                if (line.shown == null) {
+                    line.shown = shown;
+                    line.moneyAtCheck = otherMoney(file, line);
+                    truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
+                }
+            }
+        }
+    }
+
+    /** Whoever starts a file heeds the preview's warnings, and looks at no other line. */
+    boolean start(Move move) {
+        File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
+        if (file == null) {
+            return false;
+        }
+        shop.listen();
+        Batch batch = desk.find(file.id);
+        if (file.lines.stream().anyMatch(this::isWarnedAndPaid) || !desk.start(batch)) {
+            return false;
+        }
+        file.isStarted = true;
+        file.isApproved = batch.needsApproval();
+        return truth.say("File " + (files.indexOf(file) + 1) + " is started.");
+    }
+
+    private boolean isWarnedAndPaid(FileLine line) {
+        return line.shown.verdict() == LineVerdict.LOOKS_REPEATED
+                && (!isOwed(line.debt) || truth.gone(payout -> payout.debt == line.debt) > 0);
+    }
+
+    boolean cancel(Move move) {
+        File file = move.pick(files(any -> !any.isCancelled));
+        if (file == null || !desk.cancel(file.id)) {
+            return false;
+        }
+        file.isCancelled = true;
+        for (FileLine line : file.lines) {
+            if (line.isAccepted()) {
+                noteCancel(line.request);
+            }
+        }
+        return truth.say("An operator cancels file " + (files.indexOf(file) + 1) + ".");
+    }
+
+    private static void noteCancel(Request request) {
+        request.isOfCancelledBatch = true;
+        request.cancelIsRemembered |= request.sends == 0;
+        request.waitsForBatchRunner = request.sends == 0;
+    }
+
+    /** The runner takes one step, or as many as it can. Returns whether it has done anything. */
+    boolean run(Move move) {
+        return move.how().equals("step") ? step() : run();
+    }
+
+    /** The runner does all that it can. It is never late by more than a few moves, so this comes before any time passes. */
+    boolean run() {
+        boolean hasMoved = false;
+        while (!violations.endTheStory() && step()) {
+            hasMoved = true;
+        }
+        return hasMoved;
+    }
+
+    private boolean step() {
+        if (files.isEmpty()) {
+            return false;
+        }
+        check();
+        shop.listen();
+        if (!desk.step()) {
+            return false;
+        }
+        truth.say("The batch runner takes a step.");
+        shop.listen();
+        truth.requests.forEach(request -> request.waitsForBatchRunner = false);
+        List<Request> accepted = new ArrayList<>();
+        for (File file : files(any -> any.isStarted || any.isCancelled)) {
+            desk.resume(file.id);
+            for (LineResult result : desk.lines(file.id)) {
+                FileLine line = file.lines.get(result.line() - 1);
+                if (line.request == null && result.verdict().isPayable() && isOf(file, line)) {
+                    accept(file, line, result.amount().minor());
+                    accepted.add(line.request);
+                } else if (line.request == null && file.isStarted && result.verdict() == LineVerdict.REFUSED) {
+                    refuse(file, line, result);
+                }
+            }
+        }
+        accepted.forEach(request -> money.accepted(request, product.plan()));
+        return true;
+    }
+
+    private boolean isOf(File file, FileLine line) {
+        return Long.valueOf(file.id).equals(product.batchOf(line.key));
+    }
+
+    private void accept(File file, FileLine line, long cents) {
+        truth.say("  %s becomes a refund of %s.".formatted(line.key, euros(cents)));
+        boolean needsApproval = shop.needsApproval(file.asker, line.payment(), cents);
+        Request request = newRequest(file, line, cents);
+        request.needsApproval = needsApproval;
+        request.approved = file.isApproved;
+        request.heard = Heard.ACCEPTED;
+        request.acceptedAt = truth.lines.size();
+        registrar.register(line.payment());
+        if (file.isCancelled) {
+            noteCancel(request);
+        } else if (line.cents == null) {
+            requireAll(file, line);
+        }
+    }
+
+    /** A refund that may still be cancelled or fail is no reason to pay less. */
+    private void requireAll(File file, FileLine line) {
+        int payment = line.payment();
+        long ofFile = file.lines.stream()
+                .filter(FileLine::isPayable)
+                .mapToLong(any -> any.shown.amount().minor())
+                .sum();
+        long left = truth.captured[payment] - knowledge.mostGone(payment) - ofFile;
+        if (left > 0 && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
+            violations.addLast("M13 a line for all that is left leaves money behind", euros(left));
+        }
+    }
+
+    private void refuse(File file, FileLine line, LineResult result) {
+        truth.say("  %s is refused: %s.".formatted(line.key, result.code()));
+        if (!truth.requests(other -> other.key.equals(line.key) && other.acceptedAt > 0)
+                .isEmpty()) {
+            return;
+        }
+        newRequest(file, line, result.amount() == null ? 0 : result.amount().minor()).wasRefused = true;
+        if (!line.isPayable()) {
+            return;
+        }
+        registrar.register(line.payment());
+        if (!desk.isInInbox(file.id)) {
+            violations.add("M14 the inbox lacks a line that was refused after the start", line.key);
+        }
+        if (result.code().equals("payment_changed")
+                && line.moneyAtCheck.equals(otherMoney(file, line))
+                && !violations.excuse(knowledge.excuse(line.payment(), product.plan()))
+                && !violations.excuseIf(truth.hasDoubt(line.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+            violations.add("P8 a line is set aside although its payment's money has not changed", line.key);
+        }
+    }
+
+    /** It replaces the refused request of an earlier file under the same key. */
+    private Request newRequest(File file, FileLine line, long cents) {
+        line.request = new Request(line.key, file.asker, line.debt, cents, file.uploadedAt);
+        line.request.isLine = true;
+        line.request.wasRefused = truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
+        truth.requests.add(line.request);
+        return line.request;
+    }
+
+    /** A text that changes with the payment's requests and payouts, and with news of them, unless they are this file's. */
+    private String otherMoney(File file, FileLine line) {
+        Predicate<Request> isOther =
+                request -> request == null || file.lines.stream().noneMatch(own -> own.request == request);
+        return Stream.concat(
+                        truth.requestsOf(line.payment()).stream()
+                                .filter(isOther.and(request -> !request.heard.isUnpaid()))
+                                .map(request -> request.key),
+                        truth.payoutsOf(line.payment(), payout -> isOther.test(payout.request)).stream()
+                                .map(payout ->
+                                        List.of(payout.id, payout.changedAt, payout.toldAt, payout.statusIsTold)))
+                .toList()
+                .toString();
+    }
+
+    /** When all work has ended. */
+    void atEnd() {
+        for (File file : files(any -> any.isStarted)) {
+            Batch batch = desk.find(file.id);
+            if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
+                violations.add("M14 a line of a started batch is neither accepted nor refused", "" + batch.state());
+            }
+        }
+    }
+
+    private List<File> files(Predicate<File> which) {
+        return files.stream().filter(which).toList();
+    }
+}
