@@ -2,6 +2,7 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -14,6 +15,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SeenMoney;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -31,6 +33,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +60,8 @@ final class BatchCheck {
     // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches
     // are checked too.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
+    private static final Duration RETRY_UNREADABLE_FOR = Duration.ofSeconds(30);
+    private static final int MAX_UNREADABLE_IN_A_ROW = 10;
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -105,7 +110,13 @@ final class BatchCheck {
             verdict.setLine(line.getLine());
             checkLine(line, requests.get(line.getLine()), verdict);
             if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
-                break;
+                if (!verdicts.isEmpty()) {
+                    break;
+                }
+                if (!givesUpOn(line)) {
+                    noteWait(line, verdict);
+                    return false;
+                }
             }
             verdict.setWaitingAt(queueOf(line, verdict));
             verdicts.add(verdict);
@@ -113,15 +124,33 @@ final class BatchCheck {
                 break;
             }
         }
-        if (verdicts.isEmpty() && batch.getNote() == null) {
-            transactions.writeHousekeeping(sql -> sql.update(BATCHES)
-                    .set(
-                            BATCHES.NOTE,
-                            "the check waits for a provider that must be asked about a payment, and does not answer")
-                    .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
-                    .execute());
-        }
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
+    }
+
+    /**
+     * Whether to refuse the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
+     * again and again, and the other 99,999 lines must not wait for it. After several such lines in a row the provider is probably down, so
+     * the check waits however long that takes.
+     */
+    private boolean givesUpOn(BatchLinesRecord line) {
+        Instant movedAt = Objects.requireNonNullElse(batch.getRunnerUntil(), batch.getChangedAt());
+        return batch.getNote() != null
+                && transactions.read(sql -> movedAt.plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
+                        && sql.fetchCount(
+                                        BATCH_VERDICTS,
+                                        BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
+                                        BATCH_VERDICTS.LINE.ge(line.getLine() - MAX_UNREADABLE_IN_A_ROW),
+                                        BATCH_VERDICTS.CODE.eq(RefusalCode.PROVIDER_UNAVAILABLE.word()))
+                                < MAX_UNREADABLE_IN_A_ROW);
+    }
+
+    private void noteWait(BatchLinesRecord line, BatchVerdictsRecord verdict) {
+        String note = BatchRows.truncate("the check waits at line " + line.getFileLine() + ": " + verdict.getMessage());
+        transactions.writeHousekeeping(sql -> sql.update(BATCHES)
+                .set(BATCHES.NOTE, note)
+                .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
+                .and(BATCHES.CHECKED_LINES.eq(batch.getCheckedLines()))
+                .execute());
     }
 
     /** Where the line waits for {@link BatchAcceptance}; null if that has nothing to do for the line. */

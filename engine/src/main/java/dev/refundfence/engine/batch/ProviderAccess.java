@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a batch's check needs from providers. It is an interface because the store itself never calls a provider. No
  * method stores anything, and each is called outside any transaction. After a refusal with
- * {@link RefusalCode#PROVIDER_UNAVAILABLE}, the check tries the same line again later.
+ * {@link RefusalCode#PROVIDER_UNAVAILABLE}, the check tries the same line again for a while.
  */
 public interface ProviderAccess {
     /** A dry run of the payment's registration: returns the ids and the amount that it would be registered with. */

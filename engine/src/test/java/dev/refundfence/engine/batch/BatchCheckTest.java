@@ -29,10 +29,15 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +123,55 @@ class BatchCheckTest {
         long id = shop.checked(ANN, List.of(carrying("rest", "order-1", "debit-1", null)));
 
         assertThat(shop.lines(id)).extracting(LineResult::amount).containsExactly(new Money(7_500, "EUR"));
+    }
+
+    @Test
+    void a_payment_that_cannot_be_read_is_retried_and_then_refuses_only_its_own_line() {
+        failReadsOf("debit-2"::equals);
+        long id = shop.upload(ANN, linesForAll(3));
+        shop.checkUploads();
+        shop.checkUploads();
+        assertThat(shop.batch(id).note()).startsWith("the check waits at line 3: ledger");
+
+        checkAMinuteLater();
+
+        assertThat(shop.batch(id).digest()).isNotNull();
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(null, "provider_unavailable", null);
+    }
+
+    @Test
+    void an_outage_refuses_at_most_ten_lines() {
+        failReadsOf(any -> true);
+        long id = shop.upload(ANN, linesForAll(12));
+
+        for (int minute = 0; minute < 13; minute++) {
+            checkAMinuteLater();
+        }
+
+        assertThat(shop.batch(id).checkedLines()).isEqualTo(10);
+    }
+
+    private static List<BatchLine.Request> linesForAll(int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> carrying("k-" + n, "order-" + n, "debit-" + n, null))
+                .toList();
+    }
+
+    private void failReadsOf(Predicate<String> providerPaymentId) {
+        shop.providers = new Providers(Map.of(LEDGER, new DashboardProvider(ACCOUNT) {
+            @Override
+            public PaymentResult readPayment(PaymentQuery query) {
+                return providerPaymentId.test(query.providerPaymentId())
+                        ? new PaymentResult(new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("status 500")))
+                        : super.readPayment(query);
+            }
+        }));
+    }
+
+    private void checkAMinuteLater() {
+        shop.store.asOwner(
+                "UPDATE batches SET changed_at = changed_at - INTERVAL 1 MINUTE, runner_until = runner_until - INTERVAL 1 MINUTE");
+        shop.checkUploads();
     }
 
     @Test
