@@ -26,7 +26,7 @@ WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
 
 /* [jooq ignore stop] */
 
--- How many lines were refused after the batch's start, and are not marked as handled yet.
+-- How many lines were refused after the batch's start, or waited in vain for its approval, and are not marked as handled yet.
 ALTER TABLE batches ADD COLUMN unhandled_lines INT NOT NULL DEFAULT 0;
 CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
 

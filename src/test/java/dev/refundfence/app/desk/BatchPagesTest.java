@@ -131,7 +131,7 @@ class BatchPagesTest {
 
     @Test
     void a_line_that_is_refused_after_the_approval_stays_in_the_inbox_until_it_is_handled() {
-        String alert = payment + ".csv has not paid all approved lines";
+        String alert = payment + ".csv has left lines unpaid";
         check();
         bob.open(page).send("/desk/batch/approve");
         store.asOwner("UPDATE payments SET captured_minor = 100 WHERE payment_id = '" + payment + "'");
@@ -147,6 +147,23 @@ class BatchPagesTest {
         ann.open(page).send("/desk/batch/handled", "reason", "voucher");
 
         assertThat(ann.open("/desk").text()).doesNotContain(alert);
+    }
+
+    @Test
+    void a_preview_that_nobody_approves_is_cancelled_after_a_week_and_stays_in_the_inbox() {
+        check();
+        DeskClient.Page preview = bob.open(page);
+        set("changed_at = changed_at - INTERVAL 6 DAY");
+        runner().checkUploadedBatches();
+        assertThat(batch().state()).isEqualTo(BatchState.CHECKED);
+
+        set("changed_at = changed_at - INTERVAL 1 DAY");
+        runner().checkUploadedBatches();
+
+        assertThat(preview.send("/desk/batch/approve").text()).contains("Nothing was changed", "within 7 days");
+        assertThat(ann.open("/desk").text()).contains("Lines that nobody approved in time: 1");
+        ann.open(page).send("/desk/batch/handled", "reason", "uploaded again");
+        assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv");
     }
 
     private long upload() {

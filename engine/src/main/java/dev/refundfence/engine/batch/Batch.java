@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
  * @param acceptedLines how many lines come before the first that has yet to become a refund
- * @param unhandledLines how many lines were refused after the batch's start, and are not marked as handled yet
+ * @param unhandledLines how many lines were refused after the batch's start, or waited in vain for its approval, and are not marked as handled yet
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
  * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
  *     is checked

@@ -72,6 +72,15 @@ final class BatchRows {
         changeState(sql, row, BatchState.PAUSED, actor, note);
     }
 
+    /** {@code mayHaveRun}: whether any line may have become a refund, here or in commits that a failover has lost. */
+    static void changeToCancelled(
+            DSLContext sql, BatchesRecord row, boolean mayHaveRun, String actor, @Nullable String note) {
+        row.setSha256(null);
+        row.setOnTrial(false);
+        row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
+        changeState(sql, row, BatchState.CANCELLED, actor, note);
+    }
+
     /** Cuts a text to what the columns for notes and error messages hold. */
     static @Nullable String truncate(@Nullable String text) {
         return Truncate.textOrNull(text, MAX_TEXT_LENGTH);

@@ -8,6 +8,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Predicate;
+import org.jooq.Condition;
 import org.jooq.impl.DSL;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,10 @@ import org.slf4j.LoggerFactory;
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
     private static final int CANCELS_PER_STEP = 300;
+    private static final Duration PREVIEW_LIFETIME = Duration.ofDays(7);
+    private static final Condition IS_EXPIRED_PREVIEW = BATCHES.STATE
+            .eq(BatchState.CHECKED)
+            .and(BATCHES.CHANGED_AT.lt(DatabaseClock.nowPlus(PREVIEW_LIFETIME.negated())));
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -47,27 +53,48 @@ public final class BatchRunner {
     }
 
     /**
-     * Checks one chunk of each uploaded batch, and deletes one chunk of each abandoned upload. May wait for providers.
+     * Checks one chunk of each uploaded batch, deletes one chunk of each abandoned upload, and cancels old previews. May wait for providers.
      * Returns whether any batch made progress, so that the next call should follow at once. Throws only if the batches
      * cannot be listed.
      */
     public boolean checkUploadedBatches() {
         return stepEachBatch(
-                List.of(BatchState.UPLOADING, BatchState.CHECKING),
-                batch -> batch.getState() == BatchState.CHECKING
-                        ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
-                        : new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId()));
+                BATCHES.STATE.in(BatchState.UPLOADING, BatchState.CHECKING).or(IS_EXPIRED_PREVIEW),
+                batch -> switch (batch.getState()) {
+                    case CHECKING -> new BatchCheck(transactions, intake, providers, batch).checkChunk();
+                    case CHECKED -> cancelExpiredPreview(batch.getId());
+                    default -> new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId());
+                });
+    }
+
+    /**
+     * Its lines stay in the inbox if they waited for an approver. A caller hears of the cancel by the event {@code batch.finished}. If a
+     * failover may have lost the batch's start, a cancel would have every line looked up, so that is left to people.
+     */
+    private boolean cancelExpiredPreview(long id) {
+        return transactions.run(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
+            if (row.getState() != BatchState.CHECKED
+                    || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
+                return TransactionResult.rollBack(false);
+            }
+            row.setUnhandledLines(row.getNeedsApproval() ? BatchRows.countPayableLines(row) : 0);
+            String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
+            BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, note);
+            return TransactionResult.commit(true);
+        });
     }
 
     /** Gives each started batch a due state change, or accepts or cancels some lines. Calls no provider. True if any batch made progress. */
     public boolean advanceStartedBatches() {
         return stepEachBatch(
-                List.of(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED), this::advanceStartedBatch);
+                BATCHES.STATE.in(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED),
+                this::advanceStartedBatch);
     }
 
-    private boolean stepEachBatch(List<BatchState> states, Predicate<BatchesRecord> step) {
+    private boolean stepEachBatch(Condition which, Predicate<BatchesRecord> step) {
         List<BatchesRecord> open = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_open"))
-                .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(states))
+                .where(BATCHES.ENDED_AT.isNull(), which)
                 .and(DSL.or(
                         BATCHES.RUNNER.isNull(),
                         BATCHES.RUNNER.eq(runnerId),

@@ -205,10 +205,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                             "a failover may have lost this batch's start, so its lines must be looked up: cancel it when"
                                     + " its check has ended");
                 }
-                row.setSha256(null);
-                row.setOnTrial(false);
-                row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
-                BatchRows.changeState(sql, row, BatchState.CANCELLED, actor.name(), reason);
+                BatchRows.changeToCancelled(sql, row, mayHaveRun, actor.name(), reason);
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }

@@ -435,6 +435,17 @@ class BatchRunTest {
     }
 
     @Test
+    void a_preview_whose_start_a_failover_may_have_lost_does_not_expire() {
+        long id = shop.checked(ANN, tickets(1));
+        failOverAfterPayingFirstLine();
+        shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 8 DAY");
+
+        shop.checkUploads();
+
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.CHECKED);
+    }
+
+    @Test
     void no_refund_of_a_batch_is_sent_between_an_adoption_and_the_runners_pause() {
         long id = shop.approved(tickets(1));
         shop.store.watch().check();
