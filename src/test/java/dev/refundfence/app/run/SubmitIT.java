@@ -67,7 +67,7 @@ class SubmitIT {
 
         // While sends are paused, the command cannot end before it is killed.
         shop.allowSends(false);
-        killOnceAccepted(file, accepted / 2);
+        killOnceStarted(file, batch.lines());
         shop.allowSends(true);
 
         assertThat(refunds("submit", "--yes", file))
@@ -86,21 +86,17 @@ class SubmitIT {
     }
 
     @Test
-    void huge_file_is_taken_in_twice_and_stored_once() throws Exception {
-        // This tests acceptance only, which does not need Temporal; without it no worker competes for the machine.
+    void huge_file_is_checked_and_takes_only_the_keys_that_are_about_to_be_sent() throws Exception {
+        // Without Temporal nothing is sent, and no worker competes for the machine.
         stack.temporal().close();
         NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 75_000));
-        int accepted = batch.lines() - batch.refused();
-        Path file = batch.write(home.resolve("refunds.csv"));
-        killOnceAccepted(file, accepted);
 
-        Files.writeString(file, "\n", StandardOpenOption.APPEND);
+        killOnceStarted(batch.write(home.resolve("refunds.csv")), batch.lines());
 
-        assertThat(refunds("submit", "--yes", file)).contains(accepted + " skipped");
-        assertThat(shop.storedRefunds("batch-")).isEqualTo(accepted);
+        assertThat(shop.storedRefunds("batch-")).isBetween(1L, 10L);
     }
 
-    private void killOnceAccepted(Path file, int lines) throws Exception {
+    private void killOnceStarted(Path file, int lines) throws Exception {
         Map<String, String> who = Map.of(
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CALLER", stack.caller().caller(),
@@ -113,7 +109,7 @@ class SubmitIT {
                             .sql("SELECT COUNT(*) FROM batch_verdicts")
                             .query(Long.class)
                             .single());
-            awaits(lines, () -> shop.storedRefunds("batch-"));
+            awaits(1, () -> shop.storedRefunds("batch-"));
         } finally {
             first.destroyForcibly();
         }

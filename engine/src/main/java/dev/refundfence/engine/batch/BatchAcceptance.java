@@ -28,6 +28,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -155,6 +156,8 @@ record BatchAcceptance(
             if (row == null || !line.stopWaiting(sql)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
+            noteLineOfCancelledBatch(sql, line);
+            noteRefusedLinesOfNewPayment(sql, line);
             boolean hasChanged = hasMoneyChanged(sql, line);
             if (hasChanged && !mayHaveRun) {
                 refuse(sql, row, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
@@ -180,12 +183,12 @@ record BatchAcceptance(
             return false;
         }
         BatchVerdictsRecord checked = line.checked();
-        var money = new SeenMoney(payment.allBooks(), batch.getId());
+        var money = new SeenMoney(payment.allBooks(), batch.getId(), batch.getCreatedAt());
         boolean hasChanged;
         if (mayHaveRun) {
             hasChanged = money.hasRefundAfter(checked.getNewestChecked());
         } else if (checked.getSeenMoney() == null) {
-            hasChanged = money.hasChangedSince(batch.getCreatedAt(), checked.getNewestChecked());
+            hasChanged = money.hasChangedSince(checked.getNewestChecked());
         } else {
             hasChanged = !money.fingerprint().equals(checked.getSeenMoney());
         }
@@ -295,6 +298,45 @@ record BatchAcceptance(
         LockedPayment payment = lockPayment(sql, line);
         if (payment != null) {
             payment.recordRefusalOfRequestMadeAt(batch.getCreatedAt());
+        }
+    }
+
+    /**
+     * A cancel leaves no note on the payments of the lines that it stops, so the line that repeats one brings that note. For example, a
+     * batch is cancelled before its line of 30.00, support pays 20.00 and 10.00, and the corrected file comes. Those two payouts must count
+     * as newer than the request. Without such money there is no note, because it would cost the payment's later refunds reviews.
+     */
+    private void noteLineOfCancelledBatch(DSLContext sql, CheckedLine line) {
+        Instant uploadedAt = sql.select(DSL.min(BATCHES.CREATED_AT))
+                .from(BATCHES.forceIndex("ix_batches_caller"))
+                .straightJoin(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .on(
+                        BATCH_VERDICTS.BATCH_ID.eq(BATCHES.ID),
+                        BATCH_VERDICTS.PAYMENT_ID.eq(line.checked().getPaymentId()))
+                .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.ne(batch.getId()))
+                .and(BATCHES.STATE.eq(BatchState.CANCELLED))
+                .and(BATCHES.STARTED_AT.isNotNull())
+                .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
+                .fetchSingle()
+                .value1();
+        LockedPayment payment = lockPayment(sql, line);
+        if (uploadedAt != null
+                && payment != null
+                && new SeenMoney(payment.allBooks(), batch.getId(), uploadedAt).hasOutflowSinceUpload()) {
+            payment.recordRefusalOfRequestMadeAt(uploadedAt);
+        }
+    }
+
+    /** A caller's refused line could leave no note on its payment if only this line has registered that payment. */
+    private void noteRefusedLinesOfNewPayment(DSLContext sql, CheckedLine line) {
+        if (batch.getUploadedBy() == null
+                && line.checked().getCapturedMinor() != null
+                && sql.fetchExists(
+                        BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"),
+                        BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
+                        BATCH_VERDICTS.PAYMENT_ID.eq(line.checked().getPaymentId()),
+                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED))) {
+            noteRefusal(sql, line);
         }
     }
 

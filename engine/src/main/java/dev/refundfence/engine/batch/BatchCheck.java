@@ -61,7 +61,8 @@ final class BatchCheck {
     // are checked too.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
     private static final Duration RETRY_UNREADABLE_FOR = Duration.ofSeconds(30);
-    private static final int MAX_UNREADABLE_IN_A_ROW = 10;
+    private static final int MAX_UNREADABLE = 10;
+    private static final int LINES_PER_FURTHER_UNREADABLE = 1_000;
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -129,19 +130,20 @@ final class BatchCheck {
 
     /**
      * Whether to refuse the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
-     * again and again, and the other 99,999 lines must not wait for it. After several such lines in a row the provider is probably down, so
+     * again and again, and the other 99,999 lines must not wait for it. After many such lines the provider is probably down, so
      * the check waits however long that takes.
      */
     private boolean givesUpOn(BatchLinesRecord line) {
         Instant movedAt = Objects.requireNonNullElse(batch.getRunnerUntil(), batch.getChangedAt());
+        int most = MAX_UNREADABLE + line.getLine() / LINES_PER_FURTHER_UNREADABLE;
         return batch.getNote() != null
                 && transactions.read(sql -> movedAt.plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
                         && sql.fetchCount(
                                         BATCH_VERDICTS,
                                         BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
-                                        BATCH_VERDICTS.LINE.ge(line.getLine() - MAX_UNREADABLE_IN_A_ROW),
+                                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED),
                                         BATCH_VERDICTS.CODE.eq(RefusalCode.PROVIDER_UNAVAILABLE.word()))
-                                < MAX_UNREADABLE_IN_A_ROW);
+                                < most);
     }
 
     private void noteWait(BatchLinesRecord line, BatchVerdictsRecord verdict) {
@@ -249,7 +251,10 @@ final class BatchCheck {
         verdict.setProviderPaymentId(row.getProviderPaymentId());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
         verdict.setNewestChecked(payment.newestRefundId());
-        verdict.setSeenMoney(payment.books == null ? null : new SeenMoney(payment.books, batch.getId()).fingerprint());
+        verdict.setSeenMoney(
+                payment.books == null
+                        ? null
+                        : new SeenMoney(payment.books, batch.getId(), batch.getCreatedAt()).fingerprint());
         RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
         if (amountMinor == null) {
@@ -306,6 +311,15 @@ final class BatchCheck {
     }
 
     private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
+        // Example: the tickets are being refunded, and a file for the parking of the same orders comes. Whichever line
+        // were paid first would set the other aside, perhaps the ticket that was approved long ago.
+        if (payments.awaitsLineOfStartedBatch(payment)) {
+            CheckedLine.markRefused(
+                    verdict,
+                    RefusalCode.BALANCE_UNDECIDED.word(),
+                    "payment_id: another batch is about to refund this payment; upload the line again when that batch has ended");
+            return;
+        }
         AcceptAnswer.Refused refused = intake.previewLineRefusal(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.markRefused(verdict, refused.code().word(), refused.message());
@@ -325,7 +339,9 @@ final class BatchCheck {
                 group,
                 new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
         verdict.setVerdict(
-                payments.mayBePaidOrPlanned(payment, minor) ? LineVerdict.LOOKS_REPEATED : LineVerdict.READY);
+                payments.mayBePaidOrPlanned(payment, minor, batch.getCreatedAt())
+                        ? LineVerdict.LOOKS_REPEATED
+                        : LineVerdict.READY);
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);

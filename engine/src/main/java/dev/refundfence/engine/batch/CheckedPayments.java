@@ -17,7 +17,7 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +50,8 @@ final class CheckedPayments implements KnownPayments {
     private final Map<String, ProjectedPayment> byPaymentId = new HashMap<>();
     private final Map<Payment.ProviderRef, ProjectedPayment> byProviderPayment = new HashMap<>();
     private final Set<UnacceptedLine> linesOfOtherBatches = new HashSet<>();
+
+    private final Set<String> paymentsAwaitingStartedBatch = new HashSet<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -128,10 +130,16 @@ final class CheckedPayments implements KnownPayments {
      * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
      * in the provider's dashboard, or by a line of another open batch. Any amount counts that has left since a request was refused.
      */
-    boolean mayBePaidOrPlanned(ProjectedPayment payment, long amountMinor) {
+    boolean mayBePaidOrPlanned(ProjectedPayment payment, long amountMinor, Instant uploadedAt) {
         return payment.hasPaidOrPendingAmountOf(amountMinor)
-                || (payment.books != null && new SeenMoney(payment.books, batchId).mayHavePaidRefusedRequest())
+                || (payment.books != null
+                        && new SeenMoney(payment.books, batchId, uploadedAt).mayHavePaidRefusedRequest())
                 || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
+    }
+
+    /** Whether another batch has started, and has yet to accept a line of this payment under a key that this batch lacks. */
+    boolean awaitsLineOfStartedBatch(ProjectedPayment payment) {
+        return paymentsAwaitingStartedBatch.contains(payment.row.getPaymentId());
     }
 
     /** Makes the entry visible to the chunk's later lines. */
@@ -157,7 +165,7 @@ final class CheckedPayments implements KnownPayments {
             ids.removeAll(loadedPaymentIds);
             // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
             // queries is then seen by at least one of them.
-            linesOfOtherBatches.addAll(readPendingLinesOfOtherBatches(sql, ids));
+            loadPendingLinesOfOtherBatches(sql, ids);
             return readPaymentsAfterEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
@@ -166,31 +174,35 @@ final class CheckedPayments implements KnownPayments {
     }
 
     /**
-     * The lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
+     * Loads the lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
      * this batch too is left out, because one key is paid only once.
      */
-    private List<UnacceptedLine> readPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
-        List<Long> others = sql.select(BATCHES.ID)
+    private void loadPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
+        var others = sql.select(BATCHES.ID, BATCHES.STARTED_AT)
                 .from(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
                 .and(BATCHES.STATE.ne(BatchState.CANCELLED))
                 .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
-                .fetch(BATCHES.ID);
+                .fetch();
         var own = BATCH_LINES.as("own");
-        List<UnacceptedLine> pendingLines = new ArrayList<>();
-        others.forEach(other ->
-                pendingLines.addAll(sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
-                        .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                        .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
-                        .on(BATCH_LINES.BATCH_ID.eq(other), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
-                        .where(BATCH_VERDICTS.BATCH_ID.eq(other), BATCH_VERDICTS.PAYMENT_ID.in(ids))
-                        .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
-                        .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
-                        .andNotExists(DSL.selectOne()
-                                .from(own.forceIndex("ix_batch_lines_key"))
-                                .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
-                        .fetch(Records.mapping(UnacceptedLine::new))));
-        return pendingLines;
+        for (var other : others) {
+            long otherId = other.get(BATCHES.ID);
+            List<UnacceptedLine> lines = sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
+                    .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                    .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
+                    .on(BATCH_LINES.BATCH_ID.eq(otherId), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                    .where(BATCH_VERDICTS.BATCH_ID.eq(otherId), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                    .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
+                    .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
+                    .andNotExists(DSL.selectOne()
+                            .from(own.forceIndex("ix_batch_lines_key"))
+                            .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
+                    .fetch(Records.mapping(UnacceptedLine::new));
+            linesOfOtherBatches.addAll(lines);
+            if (other.get(BATCHES.STARTED_AT) != null) {
+                lines.forEach(line -> paymentsAwaitingStartedBatch.add(line.paymentId()));
+            }
+        }
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

@@ -16,6 +16,7 @@ import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.fence.rules.Wait;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -99,9 +100,12 @@ final class RefundHistoryReader {
 
     private static boolean isRetryingSend(RefundJobsRecord job) {
         StopReason stop = Waits.stopReason(job);
+        // A refund that its own payment stops may be every probe, and must not put off its review by that.
         return job.getNextAction() == NextAction.SEND
                 && stop != null
-                && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY;
+                && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
+                && !Wait.isAboutPayment(stop)
+                && stop != StopReason.TOTAL_DIFFERS;
     }
 
     static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {

@@ -33,6 +33,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +150,88 @@ class BatchCheckTest {
         }
 
         assertThat(shop.batch(id).checkedLines()).isEqualTo(10);
+    }
+
+    @Test
+    void lines_that_need_no_read_do_not_let_an_outage_refuse_more() {
+        failReadsOf(any -> true);
+        List<BatchLine.Request> lines = new ArrayList<>();
+        for (BatchLine.Request forAll : linesForAll(12)) {
+            lines.add(forAll);
+            lines.add(line("unknown-" + lines.size(), "no-such-order", 100L));
+        }
+        long id = shop.upload(ANN, lines);
+
+        for (int minute = 0; minute < 25; minute++) {
+            checkAMinuteLater();
+        }
+
+        assertThat(shop.batch(id).checkedLines()).isEqualTo(20);
+    }
+
+    @Test
+    void a_second_file_for_the_same_orders_does_not_set_the_running_one_aside() {
+        long tickets = shop.approved(tickets(1));
+
+        long parking = shop.checked(ANN, List.of(carrying("parking", "order-1", "debit-1", 500L)));
+        shop.runAndSend();
+
+        assertThat(shop.lines(parking)).extracting(LineResult::code).containsExactly("balance_undecided");
+        assertThat(shop.outcomes(tickets)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void an_old_refund_that_is_found_after_the_check_sets_no_line_aside() {
+        String payment = shop.store.payment();
+        long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
+        refundInDashboard(payment, 500, Instant.parse("2020-01-01T00:00:00Z"));
+
+        shop.start(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void a_line_of_a_cancelled_batch_that_support_has_paid_in_parts_is_not_paid_by_the_corrected_file() {
+        String payment = shop.store.payment();
+        shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
+        shop.runAndSend();
+        refundInDashboard(payment, 2_000, null);
+        refundInDashboard(payment, 1_000, null);
+
+        long corrected = shop.approved(List.of(line("a", payment, 3_000L)));
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("refunded_outside");
+    }
+
+    @Test
+    void a_refused_line_that_support_has_paid_in_parts_is_remembered_although_its_file_registered_the_payment() {
+        long first =
+                shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
+        shop.start(first, CALLER);
+        shop.runAndSend();
+        refundInDashboard("1", 2_000, null);
+        refundInDashboard("1", 1_000, null);
+
+        shop.start(shop.checked(CALLER, List.of(line("b", "order-1", 3_000L))), CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.payouts("b")).isZero();
+    }
+
+    /** Of the payment that the provider knows as {@code debit-} and this suffix. */
+    private void refundInDashboard(String suffix, long minor, Instant madeBy) {
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(
+                        "re-" + suffix + "-" + minor,
+                        List.of("debit-" + suffix),
+                        new Money(minor, "EUR"),
+                        ReportedRefund.Status.SUCCEEDED,
+                        madeBy));
     }
 
     private static List<BatchLine.Request> linesForAll(int count) {

@@ -14,14 +14,15 @@ import java.util.stream.Stream;
  * the line is not paid. It also differs if one refund of 30.00 fails and another is paid, although the balance is the same.
  *
  * @param books with every refund loaded
+ * @param uploadedAt when the batch was uploaded, by the database's clock
  */
-public record SeenMoney(PaymentBooks books, long batchId) {
+public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
 
     /** 32 hex digits. They stay the same when an open refund succeeds, and while a dispute is open. */
     public String fingerprint() {
         Stream<String> refunds = otherRefunds().map(refund -> "refund " + refund.id());
         Stream<String> outflows = otherOutflows()
-                .filter(Outflow::lowersBalance)
+                .filter(outflow -> outflow.lowersBalance() && !isOldButNewlyFound(outflow))
                 .map(outflow -> "outflow " + outflow.id() + " " + books.countedMinor(outflow));
         return Sha256.hex(Stream.concat(refunds, outflows).toList().toString()).substring(0, 32);
     }
@@ -30,12 +31,17 @@ public record SeenMoney(PaymentBooks books, long batchId) {
      * Replaces the fingerprint for a payment that was not registered at the check. Its registration brings in what was reported earlier,
      * and that is no change. A refund that has come back always is one, because "all that is left" may have been counted without it.
      */
-    public boolean hasChangedSince(Instant uploadedAt, long newestRefundIdAtCheck) {
+    public boolean hasChangedSince(long newestRefundIdAtCheck) {
         return hasRefundAfter(newestRefundIdAtCheck)
                 || otherOutflows()
                         .anyMatch(outflow -> outflow.lowersBalance()
                                 ? !outflow.wasPaidOrKnownBefore(uploadedAt)
                                 : outflow.kind() == OutflowKind.REFUND && outflow.countedAt() != null);
+    }
+
+    /** Whether money has left that no open or paid refund accounts for, and that may be newer than the upload. */
+    public boolean hasOutflowSinceUpload() {
+        return otherOutflows().anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(uploadedAt));
     }
 
     /** Whether another refund is open or paid that is newer than the one with this id. */
@@ -53,6 +59,12 @@ public record SeenMoney(PaymentBooks books, long batchId) {
                 && (otherRefunds().anyMatch(refund -> refund.requestedAt().isAfter(refusedAt))
                         || otherOutflows()
                                 .anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(refusedAt)));
+    }
+
+    // Example: the read before the send of line 1 finds last year's goodwill of 5.00. No money has moved since the
+    // check, so line 2 goes on. The checks before its send still stop it if that refund may be its debt.
+    private boolean isOldButNewlyFound(Outflow outflow) {
+        return !outflow.learntAt().isBefore(uploadedAt) && outflow.predates(uploadedAt);
     }
 
     private Stream<Refund> otherRefunds() {

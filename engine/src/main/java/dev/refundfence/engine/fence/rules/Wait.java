@@ -43,7 +43,7 @@ public record Wait(StopReason cause, Instant since) {
     }
 
     /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
-    static boolean isAboutPayment(@Nullable StopReason cause) {
+    public static boolean isAboutPayment(@Nullable StopReason cause) {
         return switch (cause) {
             case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, OTHER_REFUND_PENDING -> true;
             case null, default -> false;
