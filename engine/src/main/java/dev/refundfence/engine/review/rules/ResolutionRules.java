@@ -422,6 +422,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
 
     /** Whether the customer may still be owed this refund. One whose request we refused, or that was cancelled, was never owed. */
     private boolean mayStillBeOwed() {
+        // Example: 30 JPY failed, and the caller has corrected the payment to EUR. A transfer for that refund would be
+        // recorded as 0.30 EUR, so operators must give the true amount with record_transfer.
+        if (!facts.requestedAmount().currency().equals(facts.currency())) {
+            return false;
+        }
         return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;
             case FAILED, RETURNED ->
