@@ -88,7 +88,7 @@ enum IntakeProblem implements ProblemCode {
      * the payment can no longer be corrected in this way. Read {@code detail}, and register each payment under one id only.
      */
     PAYMENT_CONFLICT(409, "Payment exists and differs"),
-    /** Sending the refund to its provider has begun, so it cannot be cancelled. Wait for its outcome. */
+    /** The provider may have taken the refund, so it cannot be cancelled. Wait for its outcome. */
     ALREADY_BEGUN(409, "Refund already begun"),
     /** The refund has ended, so it cannot be cancelled. Read its state. */
     ALREADY_CLOSED(409, "Refund already closed"),

@@ -106,7 +106,7 @@ class RealCasesIT {
     @Test
     void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws Exception {
         assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
-        STRIPE.refuseNext("pi_button", NO_MONEY);
+        STRIPE.refuseNext("pi_button", "\"code\":\"account_restricted\"");
         refund("button", "manual_review");
         run("button").terminate("a mistake");
         SHOP.await("a new run", "button", () -> run("button").describe().getCloseTime() == null);
