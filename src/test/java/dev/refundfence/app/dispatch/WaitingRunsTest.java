@@ -59,23 +59,34 @@ class WaitingRunsTest {
 
     @Test
     @Tag("slow")
-    void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too() throws InterruptedException {
+    void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too_but_not_just_after_a_change()
+            throws InterruptedException {
+        jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
         while (!jobs.stream().allMatch(this::isListed)) {
             Thread.sleep(20);
         }
 
-        // Other tests may have left runs, each of which takes a page.
+        refreshAllPages();
+        assertThat(jobs).noneMatch(this::wasWoken);
+
+        jobs.forEach(job -> scene.change(job, "updated_at = '2020-01-01'"));
+        refreshAllPages();
+        assertThat(jobs).allMatch(this::wasWoken);
+    }
+
+    // Other tests may have left runs, each of which takes a page. Some more pages do no harm.
+    private void refreshAllPages() {
         long pages =
                 temporal.client().listExecutions("ExecutionStatus='Running'").count();
-        for (long page = 0; page < pages; page++) {
+        for (long page = 0; page <= pages; page++) {
             waitingRuns.refreshNextPage();
         }
+    }
 
-        assertThat(jobs)
-                .allSatisfy(job -> assertThat(
-                                temporal.client().fetchHistory(id(job)).getEvents())
-                        .anyMatch(HistoryEvent::hasWorkflowExecutionSignaledEventAttributes));
+    private boolean wasWoken(long job) {
+        return temporal.client().fetchHistory(id(job)).getEvents().stream()
+                .anyMatch(HistoryEvent::hasWorkflowExecutionSignaledEventAttributes);
     }
 
     private void startRunThatShowsAHold(long job) {

@@ -40,6 +40,11 @@ public final class Claims {
 
     private static final Duration DELAY_AFTER_UNUSED_ADMISSION = Duration.ofSeconds(1);
 
+    // Around a change, the refund's run is probably in a workflow task. Temporal fails a run's last task if a signal
+    // arrives during it, and the steps of that task, such as the look-up that found the refund, are then not in the
+    // history.
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(3);
+
     private final Transactions transactions;
     private final Holder holder;
     private final Function<String, @Nullable String> accountByProvider;
@@ -160,7 +165,7 @@ public final class Claims {
 
     /**
      * The status with which a claim would now be refused. Takes no lock, so it is only for display. Null if there is no such refund, or if
-     * a worker has it or is about to.
+     * a worker has it or is about to, or if it has only just changed or become due.
      */
     public @Nullable RefundStatus statusIfIdle(RefundKey key) {
         return transactions.read(sql -> {
@@ -168,7 +173,13 @@ public final class Claims {
             if (row == null || row.getState() == RefundState.RUNNING || row.getLane() == Lane.ADMITTED) {
                 return null;
             }
-            RefundStatus status = Jobs.status(row, DatabaseClock.read(sql));
+            Instant now = DatabaseClock.read(sql);
+            Instant due = Jobs.dueAt(row);
+            if (row.getUpdatedAt().plus(IDLE_AFTER).isAfter(now)
+                    || (due != null && Duration.between(due, now).abs().compareTo(IDLE_AFTER) < 0)) {
+                return null;
+            }
+            RefundStatus status = Jobs.status(row, now);
             return Duration.ZERO.equals(status.dueIn())
                     ? Objects.requireNonNullElse(
                             findPause(RefundHistory.read(sql, row), status),
