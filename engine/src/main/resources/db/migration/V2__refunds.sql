@@ -47,6 +47,8 @@ ALTER TABLE provider_controls ADD COLUMN breaker_probe_job_id BIGINT NULL;
 ALTER TABLE batch_verdicts ADD COLUMN waiting_at VARCHAR(32) NULL;
 CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
 ALTER TABLE batches DROP COLUMN trial_until;
+-- When the check next asks for a payment that its provider has not shown.
+ALTER TABLE batches ADD COLUMN check_retry_at DATETIME(6) NULL;
 
 /* [jooq ignore start] */
 UPDATE batch_verdicts v

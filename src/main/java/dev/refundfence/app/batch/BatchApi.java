@@ -180,7 +180,8 @@ public final class BatchApi {
         try {
             return LowerCaseEnum.parse(LineVerdict.class, word);
         } catch (IllegalArgumentException unknown) {
-            throw invalidParameter("verdict must be ready, looks_repeated, known, duplicate or refused");
+            throw invalidParameter(
+                    "verdict must be ready, looks_repeated, known, duplicate, already_refunded or refused");
         }
     }
 

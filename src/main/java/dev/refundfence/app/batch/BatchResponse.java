@@ -59,7 +59,7 @@ public record BatchResponse(
      * What a batch will pay.
      *
      * @param totals The payable lines, by provider and currency.
-     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate} and {@code refused}. The first two are paid.
+     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded} and {@code refused}. The first two are paid.
      * @param seconds The least time that sending takes at the providers' rate limits.
      * @param dailyLimitLeftMinor By currency, what would remain of the caller's daily refund limit if the batch started now. A negative
      *     amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the
@@ -111,7 +111,8 @@ public record BatchResponse(
      *
      * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code refused} and {@code skipped}.
      * @param needsPerson How many lines wait for an operator's decision, by cause.
-     * @param expectedEnd An estimate of when no line will be {@code waiting} any more. It is present only while the batch runs.
+     * @param expectedEnd An estimate of when no line will be {@code waiting} any more, or of when the check ends. It is present only
+     *     while lines are being checked or sent.
      */
     public record BatchProgress(
             Map<String, Integer> outcomes,

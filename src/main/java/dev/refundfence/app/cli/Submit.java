@@ -204,6 +204,7 @@ final class Submit implements Callable<Integer> {
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
+        printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
         printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
         printLinesWithVerdict(
                 api,

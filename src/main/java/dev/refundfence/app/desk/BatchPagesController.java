@@ -123,10 +123,10 @@ class BatchPagesController {
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
         ModelAndView page = new ModelAndView(view, "batch", batch);
-        if (batch.startedAt() == null) {
-            return page;
-        }
         Progress progress = reports.progress(batch.id());
+        if (batch.startedAt() == null) {
+            return page.addObject("checkEndsAt", progress.expectedEnd());
+        }
         List<Total> totals = reports.preview(batch.id()).totals();
         List<String> pausedProviders = totals.stream()
                 .map(Total::provider)

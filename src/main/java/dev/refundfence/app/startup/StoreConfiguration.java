@@ -29,6 +29,7 @@ import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
@@ -64,6 +65,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /** Creates the beans that access the database. The database server's settings are checked before any of them uses it. */
 @Configuration(proxyBeanMethods = false)
@@ -95,6 +97,11 @@ import org.springframework.context.annotation.Import;
 class StoreConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
+
+    @Bean
+    PaymentPreviews paymentPreviews(Registrations registrations) {
+        return new PaymentPreviews(registrations, new VirtualThreadTaskExecutor("batch-read-"));
+    }
 
     @Bean(destroyMethod = "close")
     HikariDataSource dataSource(RefundsProperties properties) {

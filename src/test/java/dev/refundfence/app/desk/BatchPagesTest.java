@@ -14,6 +14,7 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
@@ -188,7 +189,9 @@ class BatchPagesTest {
     private BatchRunner runner() {
         var none = new Providers(Map.of());
         var providers = new BatchProviders(
-                new Registrations(store.transactions, none), none, new ProviderControls(store.transactions));
+                new PaymentPreviews(new Registrations(store.transactions, none), Runnable::run),
+                none,
+                new ProviderControls(store.transactions));
         return new BatchRunner(
                 store.transactions,
                 StoreFixture.intake(store.transactions, StoreFixture::contract),

@@ -150,7 +150,8 @@ record BatchAcceptance(
         BatchVerdictsRecord checked = line.checked();
         RegisterAnswer registration = checked.getCapturedMinor() == null
                 ? null
-                : new PaymentIntake(transactions).register(CheckedLine.paymentToRegister(batch.getCaller(), checked));
+                : new PaymentIntake(transactions)
+                        .registerIfUnknown(CheckedLine.paymentToRegister(batch.getCaller(), checked));
         return transactions.run(sql -> {
             BatchesRecord row = lockIfUnchanged(sql);
             if (row == null || !line.stopWaiting(sql)) {

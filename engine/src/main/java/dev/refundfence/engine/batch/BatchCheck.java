@@ -20,8 +20,10 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -31,15 +33,18 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
@@ -58,8 +63,9 @@ import org.jspecify.annotations.Nullable;
 final class BatchCheck {
     private static final int LINES_PER_CHUNK = 500;
     // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches
-    // are checked too.
-    private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(1);
+    // are checked too. It is shorter than a runner's lease, or two instances would ask about the same payments.
+    private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(3);
+    private static final Duration MIN_RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration RETRY_UNREADABLE_FOR = Duration.ofSeconds(30);
     private static final int MAX_UNREADABLE = 10;
     private static final int LINES_PER_FURTHER_UNREADABLE = 1_000;
@@ -74,6 +80,7 @@ final class BatchCheck {
     // Lines with the same operation key but different values are variants. This has the first line number of each.
     private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
     private Map<String, RefundJobsRecord> existingRefundsByKey = Map.of();
+    private final Set<String> paymentsComparedWithProvider = new HashSet<>();
     private boolean needsApproval;
 
     BatchCheck(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
@@ -103,13 +110,30 @@ final class BatchCheck {
                         .flatMap(request -> Stream.ofNullable(request.payment()))
                         .map(payment -> payment.providerRef().providerPaymentId())
                         .toList());
+        Map<Integer, ProviderRef> paymentsToAsk = paymentsToAsk(lines, requests);
+        Map<ProviderRef, Shown> answers =
+                providers.payments().ask(new LinkedHashSet<>(paymentsToAsk.values()), MAX_CHUNK_TIME);
         long began = System.nanoTime();
         List<BatchVerdictsRecord> verdicts = new ArrayList<>();
         for (BatchLinesRecord line : lines) {
+            BatchLine.Request request = requests.get(line.getLine());
+            ProviderRef asked = paymentsToAsk.get(line.getLine());
+            Shown shown = asked == null ? Shown.NOTHING : answers.get(asked);
+            if (shown == null) {
+                break;
+            }
             var verdict = new BatchVerdictsRecord();
             verdict.setBatchId(line.getBatchId());
             verdict.setLine(line.getLine());
-            checkLine(line, requests.get(line.getLine()), verdict);
+            try {
+                checkLine(line, request, asked == null ? null : shown, verdict);
+            } catch (RefusedException refused) {
+                RegisterAnswer.Refused refusal = refused.toAnswer();
+                CheckedLine.markRefused(verdict, refusal.code().word(), refusal.message());
+                // The line's payment is to get a note of the refusal.
+                String paymentId = Objects.requireNonNull(request).paymentId();
+                verdict.setPaymentId(payments.findProjected(paymentId) == null ? null : paymentId);
+            }
             if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 if (!verdicts.isEmpty()) {
                     break;
@@ -129,15 +153,47 @@ final class BatchCheck {
     }
 
     /**
+     * By line number, the payment to ask the provider for. A line that can pay nothing is left out, unless only the provider can tell which
+     * payment it names. So is a line whose payment an earlier line of this chunk brings.
+     */
+    private Map<Integer, ProviderRef> paymentsToAsk(
+            List<BatchLinesRecord> lines, Map<Integer, BatchLine.Request> requests) {
+        Map<Integer, ProviderRef> byLine = new LinkedHashMap<>();
+        for (BatchLinesRecord line : lines) {
+            BatchLine.Request request = requests.get(line.getLine());
+            if (request == null
+                    || !List.of(line.getLine()).equals(variantStartLinesByKey.get(line.getOperationKey()))) {
+                continue;
+            }
+            ProjectedPayment known = payments.findProjected(request.paymentId());
+            ProviderRef named =
+                    request.payment() == null ? null : request.payment().providerRef();
+            boolean namesKnownPayment = known != null
+                    && (named == null || named.providerPaymentId().equals(known.row.getProviderPaymentId()));
+            if (namesKnownPayment && existingRefundsByKey.containsKey(line.getOperationKey())) {
+                continue;
+            }
+            if (named != null) {
+                byLine.put(line.getLine(), named);
+            } else if (known != null) {
+                PaymentsRecord row = known.row;
+                byLine.put(
+                        line.getLine(),
+                        new ProviderRef(row.getProvider(), row.getProviderAccount(), row.getProviderPaymentId()));
+            }
+        }
+        return byLine;
+    }
+
+    /**
      * Whether to refuse the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
      * again and again, and the other 99,999 lines must not wait for it. After many such lines the provider is probably down, so
      * the check waits however long that takes.
      */
     private boolean givesUpOn(BatchLinesRecord line) {
-        Instant movedAt = Objects.requireNonNullElse(batch.getRunnerUntil(), batch.getChangedAt());
         int most = MAX_UNREADABLE + line.getLine() / LINES_PER_FURTHER_UNREADABLE;
         return batch.getNote() != null
-                && transactions.read(sql -> movedAt.plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
+                && transactions.read(sql -> movedAt().plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
                         && sql.fetchCount(
                                         BATCH_VERDICTS,
                                         BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
@@ -146,10 +202,19 @@ final class BatchCheck {
                                 < most);
     }
 
+    private Instant movedAt() {
+        return Objects.requireNonNullElse(batch.getRunnerUntil(), batch.getChangedAt());
+    }
+
+    /** Each pause before the next try is as long as the wait so far, within limits. */
     private void noteWait(BatchLinesRecord line, BatchVerdictsRecord verdict) {
         String note = BatchRows.truncate("the check waits at line " + line.getFileLine() + ": " + verdict.getMessage());
+        Duration waited = Duration.between(movedAt(), transactions.read(DatabaseClock::read));
+        Duration pause = Duration.ofMillis(
+                Math.clamp(waited.toMillis(), MIN_RETRY_PAUSE.toMillis(), RETRY_UNREADABLE_FOR.toMillis()));
         transactions.writeHousekeeping(sql -> sql.update(BATCHES)
                 .set(BATCHES.NOTE, note)
+                .set(BATCHES.CHECK_RETRY_AT, DatabaseClock.nowPlus(pause))
                 .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
                 .and(BATCHES.CHECKED_LINES.eq(batch.getCheckedLines()))
                 .execute());
@@ -168,11 +233,12 @@ final class BatchCheck {
                 : null;
     }
 
+    /** While the check waits for a payment, the chunk is only that line. */
     private List<BatchLinesRecord> readChunkAndLoadKeys(DSLContext sql) {
         List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
                 .orderBy(BATCH_LINES.LINE)
-                .limit(LINES_PER_CHUNK)
+                .limit(batch.getNote() == null ? LINES_PER_CHUNK : 1)
                 .fetch();
         List<String> keys = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.getOperationKey()))
@@ -187,7 +253,12 @@ final class BatchCheck {
         return lines;
     }
 
-    private void checkLine(BatchLinesRecord line, BatchLine.@Nullable Request request, BatchVerdictsRecord verdict) {
+    /** {@code shown} is null if the provider was not asked for this line. Throws a {@link RefusedException} about the payment. */
+    private void checkLine(
+            BatchLinesRecord line,
+            BatchLine.@Nullable Request request,
+            @Nullable Shown shown,
+            BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = variantStartLinesByKey.getOrDefault(line.getOperationKey(), List.of());
         if (request == null) {
             CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
@@ -199,40 +270,42 @@ final class BatchCheck {
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(LineVerdict.DUPLICATE);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
-        } else if (request.payment() == null) {
-            checkRefund(request, payments.findProjected(request.paymentId()), verdict);
         } else {
-            Payment linePayment = paymentOrRefuse(providers.previewRegistration(request.payment(), payments), verdict)
-                    .map(StoredPayment::payment)
-                    .orElse(null);
-            if (linePayment != null) {
-                checkRefund(request, projectPaymentAndNoteCapture(linePayment, verdict), verdict);
-            }
+            checkRefund(request, findPayment(request, shown, verdict), verdict);
         }
     }
 
-    /** The payment in {@code answer}. For a refusal, marks {@code verdict} as refused and returns empty. */
-    private static Optional<StoredPayment> paymentOrRefuse(RegisterAnswer answer, BatchVerdictsRecord verdict) {
-        return switch (answer) {
-            case RegisterAnswer.Registered(StoredPayment payment) -> Optional.of(payment);
-            case RegisterAnswer.AlreadyRegistered(StoredPayment payment) -> Optional.of(payment);
-            case RegisterAnswer.Refused(RefusalCode code, String message) -> {
-                CheckedLine.markRefused(verdict, code.word(), message);
-                yield Optional.empty();
-            }
-        };
-    }
-
-    private ProjectedPayment projectPaymentAndNoteCapture(Payment linePayment, BatchVerdictsRecord verdict) {
-        ProjectedPayment known = payments.findProjected(linePayment.paymentId());
-        long captured = linePayment.captured().minor();
-        if (known != null && known.row.getCapturedMinor() >= captured) {
-            return known;
+    /** The line's payment, with what its provider shows. Null if the line names an unknown payment and does not bring it. */
+    private @Nullable ProjectedPayment findPayment(
+            BatchLine.Request request, @Nullable Shown shown, BatchVerdictsRecord verdict) {
+        Payment brought = request.payment() == null
+                ? null
+                : providers
+                        .payments()
+                        .resolve(request.payment(), Objects.requireNonNullElse(shown, Shown.NOTHING), payments);
+        ProjectedPayment payment = payments.findProjected(brought == null ? request.paymentId() : brought.paymentId());
+        if (payment == null && brought != null) {
+            verdict.setCapturedMinor(brought.captured().minor());
+            payment = new ProjectedPayment(PaymentTables.newRow(brought), null);
         }
-        verdict.setCapturedMinor(captured);
-        return known == null
-                ? new ProjectedPayment(PaymentTables.newRow(linePayment), null)
-                : known.withCapturedAtLeast(captured);
+        if (payment == null || existingRefundsByKey.containsKey(request.key().value())) {
+            return payment;
+        }
+        Shown known = Objects.requireNonNullElse(shown, Shown.NOTHING);
+        boolean asksForAll = request.amountMinor() == null;
+        if (payment.books == null) {
+            if (shown != null || asksForAll) {
+                long refunded =
+                        providers.payments().refundedMinor(PaymentTables.toPayment(payment.row), known, asksForAll);
+                payment.row.setOutsideMinor(Math.min(refunded, payment.row.getCapturedMinor()));
+            }
+            return payment;
+        }
+        String paymentId = payment.row.getPaymentId();
+        boolean hasChanged = !paymentsComparedWithProvider.contains(paymentId)
+                && providers.payments().catchUp(StoredPayment.of(payment.row), known);
+        paymentsComparedWithProvider.add(paymentId);
+        return hasChanged ? payments.reload(payment) : payment;
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {
@@ -257,6 +330,13 @@ final class BatchCheck {
                         : new SeenMoney(payment.books, batch.getId(), batch.getCreatedAt()).fingerprint());
         RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
+        if (stored == null && payment.isWhollyRefunded()) {
+            verdict.setAmountMinor(amountMinor);
+            verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
+            verdict.setMessage(
+                    "amount: the whole payment has gone back to the customer already, so this line is skipped");
+            return;
+        }
         if (amountMinor == null) {
             amountMinor = stored == null ? resolveAmountAll(payment, verdict) : stored.getAmountMinor();
         }
@@ -277,14 +357,7 @@ final class BatchCheck {
 
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
     private @Nullable Long resolveAmountAll(ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        if (payment.books == null) {
-            Optional<StoredPayment> shown =
-                    paymentOrRefuse(providers.previewRefundedAmount(PaymentTables.toPayment(payment.row)), verdict);
-            if (shown.isEmpty()) {
-                return null;
-            }
-            payment.row.setOutsideMinor(shown.get().outsideMinor());
-        } else if (hasUndecidedMoney(payment.row, payment.books)) {
+        if (payment.books != null && hasUndecidedMoney(payment.row, payment.books)) {
             CheckedLine.markRefused(
                     verdict,
                     RefusalCode.BALANCE_UNDECIDED.word(),

@@ -1,31 +1,17 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.KnownPayments;
-import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.intake.RegisterAnswer;
-import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.provider.ProviderGateway;
-import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies what the validation of an uploaded refund file needs from providers: payments, balances, rate limits. Thread-safe. */
-public record BatchProviders(Registrations registrations, Providers providers, ProviderControls controls)
+public record BatchProviders(PaymentPreviews payments, Providers providers, ProviderControls controls)
         implements ProviderAccess {
-    @Override
-    public RegisterAnswer previewRegistration(ValidPaymentRequest request, KnownPayments known) {
-        return registrations.preview(request, known);
-    }
-
-    @Override
-    public RegisterAnswer previewRefundedAmount(Payment unregistered) {
-        return registrations.previewBalance(unregistered);
-    }
-
     @Override
     public @Nullable Long merchantBalance(String provider, String currency) {
         ProviderGateway gateway = providers.find(provider);

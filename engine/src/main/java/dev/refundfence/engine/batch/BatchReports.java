@@ -86,7 +86,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      *
      * @param lines how many lines have each outcome, including counts of zero; the sum is the batch's number of lines
      * @param needsPerson the lines of {@code NEEDS_PERSON} by cause, the most frequent first
-     * @param expectedEnd when no line will be waiting, at the last minute's pace; null unless the batch is running and lines wait
+     * @param expectedEnd when no line will be waiting, at the last minute's pace; during the check, when that will end. Null unless lines are
+     *     being checked or sent
      */
     public record Progress(
             Batch batch,
@@ -150,7 +151,16 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .toList();
         int waiting = lines.getOrDefault(LineResult.Outcome.WAITING, 0);
         boolean isSending = waiting > 0 && row.getState() == BatchState.RUNNING;
-        return new Progress(Batch.of(row), lines, needsPerson, isSending ? expectedEnd(sql, row, waiting) : null);
+        Instant end = isSending ? expectedEnd(sql, row, waiting) : expectedEndOfCheck(sql, row);
+        return new Progress(Batch.of(row), lines, needsPerson, end);
+    }
+
+    private static @Nullable Instant expectedEndOfCheck(DSLContext sql, BatchesRecord row) {
+        if (row.getState() != BatchState.CHECKING || row.getCheckedLines() == 0) {
+            return null;
+        }
+        Duration soFar = Duration.between(row.getChangedAt(), DatabaseClock.read(sql));
+        return row.getChangedAt().plus(soFar.multipliedBy(row.getLineCount()).dividedBy(row.getCheckedLines()));
     }
 
     // Extrapolates the last minute's pace. If ten or fewer refunds have ended in that time, as just after a start or a

@@ -59,7 +59,10 @@ public final class BatchRunner {
      */
     public boolean checkUploadedBatches() {
         return stepEachBatch(
-                BATCHES.STATE.in(BatchState.UPLOADING, BatchState.CHECKING).or(IS_EXPIRED_PREVIEW),
+                BATCHES.STATE
+                        .in(BatchState.UPLOADING, BatchState.CHECKING)
+                        .and(BATCHES.CHECK_RETRY_AT.isNull().or(BATCHES.CHECK_RETRY_AT.le(DatabaseClock.NOW)))
+                        .or(IS_EXPIRED_PREVIEW),
                 batch -> switch (batch.getState()) {
                     case CHECKING -> new BatchCheck(transactions, intake, providers, batch).checkChunk();
                     case CHECKED -> cancelExpiredPreview(batch.getId());

@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
@@ -68,14 +69,6 @@ final class CheckedPayments implements KnownPayments {
             this.books = books;
         }
 
-        ProjectedPayment withCapturedAtLeast(long capturedMinor) {
-            PaymentsRecord copy = row.into(PAYMENTS);
-            copy.setCapturedMinor(Math.max(capturedMinor, row.getCapturedMinor()));
-            var grown = new ProjectedPayment(copy, books);
-            grown.earlierLinesMinor = earlierLinesMinor;
-            return grown;
-        }
-
         long newestRefundId() {
             return books == null
                     ? 0
@@ -85,9 +78,16 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
+        /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
+        boolean isWhollyRefunded() {
+            boolean isUndecided = books != null && (books.balance().reported() > 0 || Disputes.isDisputed(row));
+            return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
+        }
+
         private boolean hasPaidOrPendingAmountOf(long amountMinor) {
+            // Of an unregistered payment we know only the refunded total, which may contain this amount.
             if (books == null) {
-                return row.getOutsideMinor() == amountMinor;
+                return row.getOutsideMinor() >= amountMinor;
             }
             return books.refunds().stream()
                             .anyMatch(refund -> refund.amountMinor() == amountMinor
@@ -140,6 +140,16 @@ final class CheckedPayments implements KnownPayments {
     /** Whether another batch has started, and has yet to accept a line of this payment under a key that this batch lacks. */
     boolean awaitsLineOfStartedBatch(ProjectedPayment payment) {
         return paymentsAwaitingStartedBatch.contains(payment.row.getPaymentId());
+    }
+
+    /** Reads a registered payment again, after its records have changed. */
+    ProjectedPayment reload(ProjectedPayment stale) {
+        ProjectedPayment entry = transactions
+                .read(sql -> readPaymentsAfterEarlierLines(sql, Set.of(stale.row.getPaymentId())))
+                .getFirst();
+        entry.earlierLinesMinor = stale.earlierLinesMinor;
+        put(entry);
+        return entry;
     }
 
     /** Makes the entry visible to the chunk's later lines. */
@@ -232,9 +242,7 @@ final class CheckedPayments implements KnownPayments {
                 .forEach(group -> {
                     Payment linePayment = CheckedLine.paymentToRegister(caller, group.into(BATCH_VERDICTS));
                     ProjectedPayment entry = entries.getOrDefault(
-                                    linePayment.paymentId(),
-                                    new ProjectedPayment(PaymentTables.newRow(linePayment), null))
-                            .withCapturedAtLeast(linePayment.captured().minor());
+                            linePayment.paymentId(), new ProjectedPayment(PaymentTables.newRow(linePayment), null));
                     entry.earlierLinesMinor += group.get(refundedByLines).longValueExact();
                     entries.put(linePayment.paymentId(), entry);
                 });

@@ -10,19 +10,17 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Paces the payment queries that go to a provider during a caller's own request, as when it registers 10,000 payments that were partly
- * refunded elsewhere. These queries skip the refunds' queue but use the same rate limit, so they get at most three quarters of it, and the
- * rest is left for queued refunds. All instances share the quota. Thread-safe.
+ * Paces the payment queries that skip the refunds' queue: those of a batch's check, and those that a caller waits for, as when it registers
+ * 10,000 payments that were partly refunded elsewhere. They use the same rate limit as refunds, so they get only a part of it. All instances
+ * share the quota. Thread-safe.
  */
 public record PaymentReadQuota(Transactions transactions) {
-
-    private static final double SHARE_OF_RATE_LIMIT = 0.75;
 
     /**
      * Reserves the HTTP requests of one payment query, and returns how long to wait before making them. Empty, and nothing is reserved, if
      * that would be longer than {@code longestWait}.
      *
-     * @param requestsPerSecond the provider's whole rate limit, as far as its 429s have not lowered it
+     * @param requestsPerSecond the part of the provider's rate limit that such queries may use
      */
     public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
         String name = provider + "/reads";
@@ -34,8 +32,7 @@ public record PaymentReadQuota(Transactions transactions) {
                     name);
             var row = sql.fetchSingle(PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(name));
             Instant now = DatabaseClock.read(sql);
-            TokenBucket bucket =
-                    TokenBucket.restore(SHARE_OF_RATE_LIMIT * requestsPerSecond, row.getPermitsUsedUntil(), now);
+            TokenBucket bucket = TokenBucket.restore(requestsPerSecond, row.getPermitsUsedUntil(), now);
             Duration wait = DatabaseClock.timeLeft(now, bucket.permitsUsedUntil(now));
             boolean fits = wait.compareTo(longestWait) <= 0;
             row.setPermitsUsedUntil(bucket.minus(fits ? requests : 0).permitsUsedUntil(now));

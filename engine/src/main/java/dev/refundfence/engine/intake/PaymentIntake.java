@@ -46,6 +46,19 @@ public final class PaymentIntake {
         return register(payment, null);
     }
 
+    /** Like {@link #register(Payment)}, but leaves the amount of a registered payment as it is. For a batch's line. */
+    public RegisterAnswer registerIfUnknown(Payment payment) {
+        return RegisterAnswer.catchingRefusal(() -> {
+            try {
+                return transactions.write(sql -> new RegisterAnswer.Registered(insert(sql, payment, null)));
+            } catch (DuplicateKeyException taken) {
+                requireNoConflict(payments, payment);
+                return new RegisterAnswer.AlreadyRegistered(
+                        payments.find(payment.providerRef()).orElseThrow(() -> taken));
+            }
+        });
+    }
+
     /**
      * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered again with 100.00 after a
      * further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.

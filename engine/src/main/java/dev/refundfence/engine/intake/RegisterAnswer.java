@@ -25,13 +25,17 @@ public sealed interface RegisterAnswer {
             super(message);
             this.code = code;
         }
+
+        public Refused toAnswer() {
+            return new Refused(code, String.valueOf(getMessage()));
+        }
     }
 
     static RegisterAnswer catchingRefusal(Supplier<RegisterAnswer> registration) {
         try {
             return registration.get();
         } catch (RefusedException refused) {
-            return new Refused(refused.code, String.valueOf(refused.getMessage()));
+            return refused.toAnswer();
         }
     }
 }

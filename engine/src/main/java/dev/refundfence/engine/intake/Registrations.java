@@ -17,14 +17,12 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
-import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
@@ -52,15 +50,17 @@ public final class Registrations {
 
     // The limit is per provider, so that a provider that hangs does not block registrations at the others.
     private static final int MAX_CONCURRENT_CALLS = 4;
+    // The rest is left for queued refunds.
+    private static final double SHARE_OF_RATE_LIMIT = 0.75;
     private static final Duration MAX_RATE_LIMIT_WAIT = Duration.ofSeconds(2);
     // One read of a payment takes this many HTTP requests at Stripe, which needs the most.
     private static final int REQUESTS_PER_PAYMENT_READ = 4;
 
     private final Payments payments;
-    private final PaymentIntake intake;
-    private final Providers providers;
+    final PaymentIntake intake;
+    final Providers providers;
     private final ProviderControls controls;
-    private final PaymentReader reader;
+    final PaymentReader reader;
     private final PaymentReadQuota readQuota;
     private final OperatorActions auditLog;
     private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
@@ -104,7 +104,7 @@ public final class Registrations {
             intake.publishCountIfAnyTransfer(request.earlierRefunds());
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
-        Payment payment = resolvePaymentToStore(payments, request, stored, matchByProviderId);
+        Payment payment = withStoredId(payments, request, stored, matchByProviderId, findIfNeeded(request));
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
@@ -116,13 +116,19 @@ public final class Registrations {
                 : registerWithEarlierRefunds(payment, request.earlierRefunds(), requestKey);
     }
 
-    /** The payment with the ids under which it is or will be stored. {@code stored}: its row, or null if none was found yet. */
-    private Payment resolvePaymentToStore(
+    /**
+     * The payment with the ids under which it is or will be stored.
+     *
+     * @param stored its row; null if none was found yet
+     * @param found what its provider shows; null if that was not asked
+     */
+    Payment withStoredId(
             KnownPayments known,
             ValidPaymentRequest request,
             @Nullable StoredPayment stored,
-            boolean matchByProviderId) {
-        Payment resolved = resolvePayment(request);
+            boolean matchByProviderId,
+            @Nullable FoundPayment found) {
+        Payment resolved = resolvePayment(request, found);
         String providersId = resolved.providerRef().providerPaymentId();
         if (stored == null && !providersId.equals(request.providerRef().providerPaymentId())) {
             stored = findStored(known, request, providersId, matchByProviderId);
@@ -135,68 +141,8 @@ public final class Registrations {
                 resolved.captured());
     }
 
-    /** A dry run of {@link #findOrRegister} against the {@code known} payments. The request must have no {@code earlierRefunds}. */
-    public RegisterAnswer preview(ValidPaymentRequest request, KnownPayments known) {
-        return RegisterAnswer.catchingRefusal(() -> {
-            StoredPayment stored =
-                    findStored(known, request, request.providerRef().providerPaymentId(), true);
-            if (stored != null && addsNothingToStored(request, stored.payment())) {
-                return new RegisterAnswer.AlreadyRegistered(stored);
-            }
-            Payment payment = resolvePaymentToStore(known, request, stored, true);
-            PaymentIntake.requireNoConflict(known, payment);
-            requireAmountCaptured(request, payment);
-            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, 0, 0, false));
-        });
-    }
-
-    /** How much of an unregistered payment would be refundable, given what its provider shows as refunded. Stores nothing. */
-    public RegisterAnswer previewBalance(Payment payment) {
-        return RegisterAnswer.catchingRefusal(() -> {
-            boolean canBeRead =
-                    providers.get(payment.providerRef().provider()).contract().canReadRefundsOfPayment();
-            long captured = payment.captured().minor();
-            long left = canBeRead ? Math.clamp(refundableAtProvider(payment), 0, captured) : captured;
-            return new RegisterAnswer.Registered(new StoredPayment(payment, 0, 0, captured - left, 0, false));
-        });
-    }
-
-    private long refundableAtProvider(Payment payment) {
-        String providerName = payment.providerRef().provider();
-        ProviderGateway.PaymentResult result = withinReadQuota(
-                        providerName, 1, () -> reader.fetch(payment.query(0, null, 0L), List.of()))
-                .result();
-        PaymentRead.Described shown = switch (result.read()) {
-            case PaymentRead.NoAnswer missing -> throw refusalForFailedRead(providerName, missing.notSent());
-            case PaymentRead.Described answer -> answer;
-        };
-        if (shown.capture() == Capture.ENDED) {
-            throw refusalOfUnpaidPayment();
-        }
-        long captured = Math.min(shown.captured().minor(), payment.captured().minor());
-        if (!shown.captured().currency().equals(payment.captured().currency())) {
-            throw new RefusedException(
-                    RefusalCode.CURRENCY_MISMATCH, "currency: the provider has captured " + shown.captured());
-        }
-        if (shown.total() != null) {
-            return captured - shown.total().minor();
-        }
-        if (shown.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
-            throw new RefusedException(
-                    RefusalCode.AMOUNT_INVALID,
-                    "amount: " + providerName + " does not show how much is left; give the amount");
-        }
-        return captured
-                - result.refunds().stream()
-                        .flatMap(event -> Stream.ofNullable(event.refund()))
-                        .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
-                        .mapToLong(refund -> refund.amount() == null
-                                ? captured
-                                : refund.amount().minor())
-                        .sum();
-    }
-
-    private @Nullable StoredPayment findStored(
+    @Nullable
+    StoredPayment findStored(
             KnownPayments known, ValidPaymentRequest request, String providersId, boolean matchByProviderId) {
         StoredPayment stored = known.find(request.caller(), request.paymentId()).orElse(null);
         ProviderGateway gateway = providers.find(request.providerRef().provider());
@@ -215,7 +161,7 @@ public final class Registrations {
     }
 
     // If the request names no merchant account, it matches the stored one, even if another account is configured now.
-    private boolean addsNothingToStored(ValidPaymentRequest request, Payment stored) {
+    boolean addsNothingToStored(ValidPaymentRequest request, Payment stored) {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         String account =
                 Objects.requireNonNullElse(ref.account(), stored.providerRef().account());
@@ -224,11 +170,11 @@ public final class Registrations {
                 && intake.areEarlierRefundsStored(stored, request.earlierRefunds());
     }
 
-    private static boolean isAtLeast(Money captured, Money part) {
+    static boolean isAtLeast(Money captured, Money part) {
         return captured.currency().equals(part.currency()) && captured.minor() >= part.minor();
     }
 
-    private static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
+    static void requireAmountCaptured(ValidPaymentRequest request, Payment shown) {
         Money given = request.captured();
         if (given != null && !isAtLeast(shown.captured(), given)) {
             boolean currencyDiffers = !given.currency().equals(shown.captured().currency());
@@ -321,14 +267,14 @@ public final class Registrations {
     }
 
     /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
-    private static Payment withHigherCapture(Payment known, Money captured) {
+    static Payment withHigherCapture(Payment known, Money captured) {
         return isAtLeast(captured, known.captured())
                 ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
                 : known;
     }
 
     /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
-    private PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
+    PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
         String providerName = payment.providerRef().provider();
         ProviderContract contract = providers.get(providerName).contract();
         PaymentReader.Fetched fetched = withinReadQuota(
@@ -381,18 +327,32 @@ public final class Registrations {
                 null));
     }
 
-    /** Validates the payment. Asks the provider for its id and amount if the request has no amount, or an alias such as a charge id. */
     private Payment resolvePayment(ValidPaymentRequest request) {
+        return resolvePayment(request, findIfNeeded(request));
+    }
+
+    /** Asks the provider if the request has no amount, or an alias such as a charge id. Null if the provider need not or cannot be asked. */
+    private @Nullable FoundPayment findIfNeeded(ValidPaymentRequest request) {
+        ValidPaymentRequest.ProviderRef ref = request.providerRef();
+        boolean isNeeded = requireGateway(ref).isOtherFormOfId(ref.providerPaymentId()) || request.captured() == null;
+        return isNeeded && canLookUp(ref.provider())
+                ? withinReadQuota(ref.provider(), 1, () -> Optional.ofNullable(findAtProvider(ref)))
+                        .orElse(null)
+                : null;
+    }
+
+    /** Validates the payment. The provider's id and amount, if {@code found}, replace the request's. */
+    private Payment resolvePayment(ValidPaymentRequest request, @Nullable FoundPayment found) {
         String providerName = request.providerRef().provider();
         ProviderGateway gateway = requireGateway(request.providerRef());
-        String id = request.providerRef().providerPaymentId();
-        Money captured = request.captured();
+        String id = found == null ? request.providerRef().providerPaymentId() : found.providerPaymentId();
+        Money captured = found == null ? request.captured() : found.captured();
+        if (captured == null) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID,
+                    "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
+        }
         try {
-            if (captured == null || gateway.isOtherFormOfId(id)) {
-                FoundPayment found = fetchCapturedPayment(providerName, gateway, id);
-                id = found.providerPaymentId();
-                captured = found.captured();
-            }
             gateway.requirePaymentId(id);
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
@@ -440,63 +400,66 @@ public final class Registrations {
         }
     }
 
-    private FoundPayment fetchCapturedPayment(String providerName, ProviderGateway gateway, String id) {
-        FoundPayment found = gateway.contract().capabilities().readsPayment()
-                ? withinReadQuota(
-                                providerName,
-                                1,
-                                () -> Optional.ofNullable(findPaymentAtProvider(providerName, gateway, id)))
-                        .orElse(null)
-                : null;
-        if (found == null) {
-            throw new RefusedException(
-                    RefusalCode.BODY_INVALID,
-                    "captured_minor and currency must be given, because " + providerName + " cannot be asked for them");
+    /** Asks the provider, for which the quota must be reserved. Null if the provider finds no payment by its id alone. */
+    @Nullable
+    FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref) {
+        FoundPayment found;
+        try {
+            found = requireGateway(ref).findPayment(ref.providerPaymentId());
+        } catch (IllegalArgumentException malformed) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+        } catch (PaymentReadException missing) {
+            if (missing.notSent().lockOut() != null) {
+                controls.recordLockOut(ref.provider(), missing.notSent().lockOut());
+            }
+            throw refusalForFailedRead(ref.provider(), missing.notSent());
         }
-        if (found.captured().minor() == 0) {
+        if (found != null && found.captured().minor() == 0) {
             throw refusalOfUnpaidPayment();
         }
         return found;
-    }
-
-    private @Nullable FoundPayment findPaymentAtProvider(String providerName, ProviderGateway gateway, String id) {
-        try {
-            return gateway.findPayment(id);
-        } catch (PaymentReadException missing) {
-            if (missing.notSent().lockOut() != null) {
-                controls.recordLockOut(providerName, missing.notSent().lockOut());
-            }
-            throw refusalForFailedRead(providerName, missing.notSent());
-        }
     }
 
     /** Runs {@code call} within registrations' share of the provider's rate limit. Throws a refusal if the wait would be too long. */
     private <T> T withinReadQuota(String providerName, int requests, Supplier<T> call) {
         Semaphore slots =
                 callSlotsByProvider.computeIfAbsent(providerName, any -> new Semaphore(MAX_CONCURRENT_CALLS, true));
-        ProviderControls.ProviderControl control = controls.get(providerName);
-        double requestsPerSecond =
-                control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
         try {
-            if (controls.lockOutLeft(providerName).isPositive()
-                    || !slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!slots.tryAcquire(MAX_RATE_LIMIT_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw refusalWhileBusy(providerName);
-            }
-            try {
-                Thread.sleep(readQuota
-                        .reserve(providerName, requestsPerSecond, requests, MAX_RATE_LIMIT_WAIT)
-                        .orElseThrow(() -> refusalWhileBusy(providerName)));
-                return call.get();
-            } finally {
-                slots.release();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw refusalWhileBusy(providerName);
         }
+        try {
+            if (!awaitReadQuota(providerName, SHARE_OF_RATE_LIMIT, requests)) {
+                throw refusalWhileBusy(providerName);
+            }
+            return call.get();
+        } finally {
+            slots.release();
+        }
     }
 
-    private static RefusedException refusalOfUnpaidPayment() {
+    /** Waits until the requests fit into that share of the rate limit. False if the wait would be too long, or is interrupted. */
+    boolean awaitReadQuota(String providerName, double share, int requests) {
+        if (controls.lockOutLeft(providerName).isPositive()) {
+            return false;
+        }
+        ProviderControls.ProviderControl control = controls.get(providerName);
+        double limit = control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
+        Optional<Duration> wait = readQuota.reserve(providerName, share * limit, requests, MAX_RATE_LIMIT_WAIT);
+        try {
+            Thread.sleep(wait.orElse(Duration.ZERO));
+            return wait.isPresent();
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    static RefusedException refusalOfUnpaidPayment() {
         return new RefusedException(
                 RefusalCode.PAYMENT_UNKNOWN,
                 "provider_payment_id: the provider shows this payment as unpaid, voided or failed; if the customer has paid, give that payment's id");

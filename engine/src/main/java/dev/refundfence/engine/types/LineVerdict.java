@@ -19,6 +19,8 @@ public enum LineVerdict implements LowerCaseEnum {
     KNOWN,
     /** An earlier line of the file has the same key and values, so this line is skipped. */
     DUPLICATE,
+    /** The whole payment has gone back to the customer already, for example in the provider's dashboard, so this line is skipped. */
+    ALREADY_REFUNDED,
     /** The line will not be paid. Its message says how to fix it. */
     REFUSED;
 

@@ -253,7 +253,8 @@ class BatchCheckTest {
 
     private void checkAMinuteLater() {
         shop.store.asOwner(
-                "UPDATE batches SET changed_at = changed_at - INTERVAL 1 MINUTE, runner_until = runner_until - INTERVAL 1 MINUTE");
+                "UPDATE batches SET changed_at = changed_at - INTERVAL 1 MINUTE, runner_until = runner_until - INTERVAL 1 MINUTE,"
+                        + " check_retry_at = check_retry_at - INTERVAL 1 MINUTE");
         shop.checkUploads();
     }
 

@@ -24,6 +24,7 @@ import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.BatchState;
@@ -38,6 +39,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -63,6 +65,9 @@ public final class BatchFixture implements AutoCloseable {
     final Admissions admissions = StoreFixture.admissions(store.transactions, new PermitBalances());
     /** What the check asks. It takes any id of a payment. */
     Providers providers = new Providers(Map.of(LEDGER, new DashboardProvider(ACCOUNT)));
+
+    /** Runs the requests of the check. */
+    Executor requests = Runnable::run;
 
     Map<String, Long> dailyLimits = Map.of();
     Map<String, Long> approvalAbove = Map.of();
@@ -101,7 +106,10 @@ public final class BatchFixture implements AutoCloseable {
         return new BatchRunner(
                 store.transactions,
                 StoreFixture.intake(store.transactions, StoreFixture::contract, limits, approvalAbove),
-                new BatchProviders(new Registrations(store.transactions, providers), providers, controls),
+                new BatchProviders(
+                        new PaymentPreviews(new Registrations(store.transactions, providers), requests),
+                        providers,
+                        controls),
                 lease);
     }
 

@@ -193,7 +193,8 @@ class SchemaTest {
             old.asOwner("""
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
-            old.asOwner("ALTER TABLE batches DROP COLUMN unhandled_lines, ADD COLUMN trial_until DATETIME(6)");
+            old.asOwner(
+                    "ALTER TABLE batches DROP COLUMN unhandled_lines, DROP COLUMN check_retry_at, ADD COLUMN trial_until DATETIME(6)");
             old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
             old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at, DROP COLUMN seen_money");
             old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");

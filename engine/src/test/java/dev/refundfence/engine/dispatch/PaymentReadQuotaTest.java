@@ -21,14 +21,14 @@ class PaymentReadQuotaTest {
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
 
     @Test
-    void reads_take_three_quarters_of_the_rate_limit_and_a_refused_read_takes_nothing() {
+    void reads_wait_for_their_share_of_the_rate_limit_and_a_refused_read_takes_nothing() {
         try (StoreFixture store = StoreFixture.shared();
                 var oneSession = Databases.pool(store.login(), "read-quota", 1)) {
             var quota = new PaymentReadQuota(new Transactions(oneSession));
             IntConsumer setClock = second -> DSL.using(oneSession, SQLDialect.MYSQL)
                     .transaction(session -> session.dsl().execute("SET timestamp = " + (1_600_000_000 + second)));
             Function<String, Optional<Long>> millisToWait =
-                    provider -> quota.reserve(provider, 40, 39, LONGEST_WAIT).map(Duration::toMillis);
+                    provider -> quota.reserve(provider, 30, 39, LONGEST_WAIT).map(Duration::toMillis);
             setClock.accept(0);
 
             // The quota is 30 requests a second, with a burst of 9.

@@ -32,6 +32,7 @@ import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
@@ -293,7 +294,10 @@ class Product {
         batchRunner = new BatchRunner(
                 transactions,
                 intake,
-                new BatchProviders(registrations, new Providers(Map.of()), new ProviderControls(transactions)),
+                new BatchProviders(
+                        new PaymentPreviews(registrations, Runnable::run),
+                        new Providers(Map.of()),
+                        new ProviderControls(transactions)),
                 Duration.ZERO);
         inbox = new EvidenceInbox(transactions);
         reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);

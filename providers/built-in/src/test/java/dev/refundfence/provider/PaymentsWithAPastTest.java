@@ -63,7 +63,9 @@ class PaymentsWithAPastTest {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
-        assertThat(gateway.findPayment(payment)).isEqualTo(new FoundPayment(payment, WHOLE));
+        // Only PayPal does not show the refunded total with the payment.
+        assertThat(gateway.findPayment(payment))
+                .isEqualTo(new FoundPayment(payment, WHOLE, name.equals("paypal") ? null : PART.minor()));
         assertThatThrownBy(() -> gateway.findPayment(fake.paymentId(2)))
                 .isInstanceOfSatisfying(
                         PaymentReadException.class,
@@ -130,9 +132,19 @@ class PaymentsWithAPastTest {
 
         assertThat(gateway.isOtherFormOfId(charge)).isTrue();
         assertThat(gateway.isOtherFormOfId(payment)).isFalse();
-        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(payment, WHOLE));
+        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(payment, WHOLE, 0L));
         assertThat(((PaymentRead.NoAnswer) read(charge).read()).notSent().reason())
                 .isEqualTo(StopReason.PAYMENT_NOT_FOUND);
+    }
+
+    @Test
+    void stripes_refunded_total_is_not_trusted_after_a_dispute_or_a_partial_capture() throws Exception {
+        start("stripe");
+        fake.dispute(payment, "lost");
+        ((FakeStripe) fake).capturePartWithRestAsRefund("pi_part", 6_000, 4_000, "eur");
+
+        assertThat(gateway.findPayment(payment).refundedMinor()).isNull();
+        assertThat(gateway.findPayment("ch_part").refundedMinor()).isNull();
     }
 
     @Test
@@ -155,7 +167,7 @@ class PaymentsWithAPastTest {
         fake.capture(charge, WHOLE.minor(), WHOLE.currency());
         SendRequest send = account.newSendRequest(charge, PART);
 
-        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE));
+        assertThat(gateway.findPayment(charge)).isEqualTo(new FoundPayment(charge, WHOLE, 0L));
         assertThat(gateway.send(send).outcome()).isInstanceOf(Succeeded.class);
         assertThat(fake.paidOrPendingAmounts(charge)).containsExactly(PART.minor());
         assertThat(gateway.lookUp(send, LookupWay.LIST_BY_PAYMENT).outcome()).isInstanceOf(Succeeded.class);
@@ -178,14 +190,14 @@ class PaymentsWithAPastTest {
         start("paypal");
         var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);
-        assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE));
+        assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE, 0L));
 
         paypal.captureInSameOrder(payment, second, PART.minor());
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> gateway.findPayment(paypal.orderOf(payment)))
                 .withMessageContaining(payment + ", " + second);
-        assertThat(gateway.findPayment(second)).isEqualTo(new FoundPayment(second, PART));
+        assertThat(gateway.findPayment(second)).isEqualTo(new FoundPayment(second, PART, 0L));
     }
 
     private PaymentResult read(String id) {

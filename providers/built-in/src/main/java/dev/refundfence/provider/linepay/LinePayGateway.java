@@ -59,7 +59,7 @@ final class LinePayGateway extends HttpGateway {
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        return new FoundPayment(id, queryPayment(id).captured());
+        return FoundPayment.of(id, queryPayment(id));
     }
 
     @Override

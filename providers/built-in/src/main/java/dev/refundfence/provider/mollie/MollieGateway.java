@@ -137,7 +137,13 @@ final class MollieGateway extends HttpGateway {
 
     @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
-        return new FoundPayment(id, capturedAmount(fetchPayment(id)));
+        Json payment = fetchPayment(id);
+        Money captured = capturedAmount(payment);
+        // A chargeback may be open or reversed, which only the list of chargebacks shows.
+        boolean wasChargedBack =
+                amountOrZero(payment, "amountChargedBack", captured).minor() > 0;
+        long refunded = amountOrZero(payment, "amountRefunded", captured).minor();
+        return new FoundPayment(id, captured, wasChargedBack ? null : refunded);
     }
 
     @Override

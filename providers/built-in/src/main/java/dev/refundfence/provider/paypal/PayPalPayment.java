@@ -77,7 +77,10 @@ final class PayPalPayment {
     }
 
     static FoundPayment parseFoundPayment(String id, HttpResult http) throws PaymentReadException {
-        return new FoundPayment(id, capturedAmount(id, parseOkBody(http, "capture")));
+        Json capture = parseOkBody(http, "capture");
+        // A capture shows no refunded total, and counts as refunded after a chargeback too.
+        boolean isUntouched = capture.string("status").equals("COMPLETED");
+        return new FoundPayment(id, capturedAmount(id, capture), isUntouched ? 0L : null);
     }
 
     /** The id of the order's only capture, leaving out declined and failed ones. Refuses an order with none or several. */

@@ -94,12 +94,12 @@ final class StripePayments {
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
-    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes at most two requests. */
+    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request. */
     static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws PaymentReadException {
         StripePayments payment = new StripePayments(id, get, 0);
         StripeBody found = payment.fetchChargeOrIntent();
         if (!payment.isChargeOfIntent(found)) {
-            return new FoundPayment(id, payment.capturedAmount(found));
+            return payment.toFoundPayment(id, found);
         }
         // A later charge may have paid the same payment intent. But a client that sends the failed charge's id
         // evidently does not know of that success, so refuse the id instead of replacing it by the intent's.
@@ -109,7 +109,24 @@ final class StripePayments {
         }
         String intent = found.idIn("payment_intent");
         requireReadable(StripeRequest.isPaymentId(intent) && !StripeRequest.isChargeId(intent), "payment_intent");
-        return findPayment(intent, get);
+        // An intent has at most one charge that has not failed, so that charge's amounts are the intent's.
+        return payment.toFoundPayment(intent, found);
+    }
+
+    private FoundPayment toFoundPayment(String storedId, StripeBody payment) throws PaymentReadException {
+        Money captured = capturedAmount(payment);
+        if (captureOf(payment) != Capture.DONE) {
+            return new FoundPayment(storedId, captured, 0L);
+        }
+        // The refunded total leaves out disputed money, and may include the released rest of a partial capture.
+        StripeBody charge = chargeOf(payment);
+        Long refunded = charge.nonNegativeNumber("amount_refunded");
+        Money total = refunded != null
+                        && Objects.equals(charge.booleanField("disputed"), false)
+                        && (refunded == 0 || charge.uncapturedAmount() == 0)
+                ? StripeAmounts.fromWire(refunded, captured.currency())
+                : null;
+        return new FoundPayment(storedId, captured, total == null ? null : total.minor());
     }
 
     /**

@@ -273,7 +273,8 @@ public abstract class ProviderSuite extends ProviderFixture {
         try (RawServer forFind = new RawServer(sideReplies(), replies);
                 RawServer forRead = new RawServer(sideReplies(), replies)) {
             assertThat(gateway(forFind.address(), LONG_TIMEOUT).findPayment(paymentId()))
-                    .isEqualTo(new ProviderGateway.FoundPayment(paymentId(), amount()));
+                    .returns(paymentId(), ProviderGateway.FoundPayment::providerPaymentId)
+                    .returns(amount(), ProviderGateway.FoundPayment::captured);
             assertThat(gateway(forRead.address(), LONG_TIMEOUT)
                             .readPayment(paymentQuery())
                             .read())

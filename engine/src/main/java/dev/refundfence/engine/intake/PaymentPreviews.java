@@ -1,0 +1,240 @@
+package dev.refundfence.engine.intake;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.KnownPayments;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.calls.PaymentReader;
+import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.provider.Capture;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks providers about the payments of a batch's lines, for the batch's check. For example, a line asks for all of Stripe's charge ch_1.
+ * One request shows that this is the payment pi_1, with 45.00 captured and 5.00 refunded, so the preview says 40.00.
+ *
+ * <p>No payment is registered here, and a registered one changes only by its provider's word, never by a file's. Call every method outside
+ * any transaction. A method that refuses throws a {@link RefusedException}. Thread-safe.
+ */
+public final class PaymentPreviews {
+    // Stripe limits each endpoint, and our limit is for a read and a send together. So one endpoint takes half of it.
+    private static final double SHARE_OF_RATE_LIMIT = 0.5;
+    private static final int MAX_REQUESTS_IN_FLIGHT = 32;
+    private static final int MAX_TRIES = 3;
+
+    /**
+     * What a provider has answered when asked for a payment by its id.
+     *
+     * @param payment null after a refusal, and if the provider finds no payment by its id alone
+     * @param refusal null unless the id is wrong or the provider has not answered
+     */
+    public record Shown(@Nullable FoundPayment payment, RegisterAnswer.@Nullable Refused refusal) {
+        public static final Shown NOTHING = new Shown(null, null);
+
+        private boolean isUnanswered() {
+            return refusal != null && refusal.code() == RefusalCode.PROVIDER_UNAVAILABLE;
+        }
+
+        private @Nullable FoundPayment paymentOrRefuse() {
+            if (refusal != null) {
+                throw new RefusedException(refusal.code(), refusal.message());
+            }
+            return payment;
+        }
+    }
+
+    private final Registrations registrations;
+    private final Executor requests;
+
+    /** {@code requests} runs each request to a provider, so its threads decide how many can wait for their replies at once. */
+    public PaymentPreviews(Registrations registrations, Executor requests) {
+        this.registrations = registrations;
+        this.requests = requests;
+    }
+
+    /**
+     * Asks for these payments in their order, many at once, as fast as the rate limit allows. Starts no first request after
+     * {@code startWithin}, so the result may lack the last payments, or all.
+     */
+    public Map<ProviderRef, Shown> ask(Collection<ProviderRef> payments, Duration startWithin) {
+        Map<ProviderRef, Shown> answers = askOnce(payments, startWithin);
+        // One request in twenty gets a 429 while others share the limit. That must not end the caller's step.
+        for (int tries = 1; tries < MAX_TRIES; tries++) {
+            List<ProviderRef> unanswered = answers.keySet().stream()
+                    .filter(ref -> Objects.requireNonNull(answers.get(ref)).isUnanswered())
+                    .toList();
+            if (unanswered.size() < answers.size()) {
+                answers.putAll(askOnce(unanswered, startWithin));
+            }
+        }
+        return answers;
+    }
+
+    private Map<ProviderRef, Shown> askOnce(Collection<ProviderRef> payments, Duration startWithin) {
+        long began = System.nanoTime();
+        var inFlight = new Semaphore(MAX_REQUESTS_IN_FLIGHT);
+        Map<ProviderRef, CompletableFuture<Shown>> started = new LinkedHashMap<>();
+        for (ProviderRef ref : payments) {
+            if (!registrations.canLookUp(ref.provider())) {
+                started.put(ref, CompletableFuture.completedFuture(Shown.NOTHING));
+                continue;
+            }
+            inFlight.acquireUninterruptibly();
+            if (System.nanoTime() - began > startWithin.toNanos()
+                    || !registrations.awaitReadQuota(ref.provider(), SHARE_OF_RATE_LIMIT, 1)) {
+                break;
+            }
+            started.put(
+                    ref,
+                    CompletableFuture.supplyAsync(() -> find(ref), requests)
+                            .whenComplete((shown, failure) -> inFlight.release()));
+        }
+        Map<ProviderRef, Shown> answers = new LinkedHashMap<>();
+        started.forEach((ref, answer) -> answers.put(ref, answer.join()));
+        return answers;
+    }
+
+    private Shown find(ProviderRef ref) {
+        try {
+            return new Shown(registrations.findAtProvider(ref), null);
+        } catch (RefusedException refused) {
+            return new Shown(null, refused.toAnswer());
+        }
+    }
+
+    /**
+     * The payment that a line's provider columns name: one of the {@code known} payments, unchanged, or else the payment that the line would
+     * register. The request must have no {@code earlierRefunds}.
+     */
+    public Payment resolve(ValidPaymentRequest request, Shown shown, KnownPayments known) {
+        FoundPayment found = shown.paymentOrRefuse();
+        StoredPayment stored =
+                registrations.findStored(known, request, request.providerRef().providerPaymentId(), true);
+        if (stored != null && registrations.addsNothingToStored(request, stored.payment())) {
+            return stored.payment();
+        }
+        Payment payment = registrations.withStoredId(known, request, stored, true, found);
+        PaymentIntake.requireNoConflict(known, payment);
+        Registrations.requireAmountCaptured(request, payment);
+        Money stated = request.captured();
+        // Example: the file says 1,200 where the provider has 120,000, so its other amounts may be in the wrong unit
+        // too.
+        if (stated != null && !stated.equals(payment.captured()) && !registrations.mayHaveFurtherCapture(payment)) {
+            throw captureDiffers(payment.captured(), stated);
+        }
+        Payment registered = known.find(payment.caller(), payment.paymentId())
+                .map(StoredPayment::payment)
+                .orElse(payment);
+        if (registered.captured().minor() < payment.captured().minor()
+                && (found == null || !registrations.mayHaveFurtherCapture(payment))) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_CONFLICT,
+                    "captured: the payment has " + registered.captured()
+                            + ", and a file cannot change that; correct the line, or the payment's registration");
+        }
+        return registered;
+    }
+
+    /**
+     * What has gone back to the customer of an unregistered payment, in minor units. Zero if its provider cannot say. Stores nothing.
+     *
+     * @param mustBeExact whether to refuse a payment whose refunds do not add up, because a line asks for all that is left
+     */
+    public long refundedMinor(Payment payment, Shown shown, boolean mustBeExact) {
+        FoundPayment found = shown.paymentOrRefuse();
+        if (found != null && found.refundedMinor() != null) {
+            return found.refundedMinor();
+        }
+        if (!isRead(payment, mustBeExact)) {
+            return 0;
+        }
+        ProviderGateway.PaymentResult result =
+                registrations.fetchOrRefuse(payment, List.of()).result();
+        var read = (PaymentRead.Described) result.read();
+        if (read.capture() == Capture.ENDED) {
+            throw Registrations.refusalOfUnpaidPayment();
+        }
+        Money captured = payment.captured();
+        if (!Registrations.isAtLeast(read.captured(), captured)) {
+            throw captureDiffers(read.captured(), captured);
+        }
+        if (read.total() != null) {
+            return read.total().minor();
+        }
+        if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
+            throw new RefusedException(
+                    RefusalCode.AMOUNT_INVALID,
+                    "amount: " + payment.providerRef().provider() + " does not show how much is left; give the amount");
+        }
+        Stream<Money> refunds = result.refunds().stream()
+                .flatMap(event -> Stream.ofNullable(event.refund()))
+                .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
+                .map(refund -> Objects.requireNonNullElse(refund.amount(), captured));
+        Stream<Money> chargebacks = result.disputes().stream()
+                .filter(dispute -> dispute.status() == Dispute.Status.LOST)
+                .map(dispute -> Objects.requireNonNullElse(dispute.amount(), captured));
+        return Stream.concat(refunds, chargebacks).mapToLong(Money::minor).sum();
+    }
+
+    /**
+     * Stores what the provider shows of a registered payment and our records lack: a further capture, refunds and disputes. Returns whether
+     * the records may have changed.
+     */
+    public boolean catchUp(StoredPayment stored, Shown shown) {
+        FoundPayment found = shown.paymentOrRefuse();
+        Payment payment = stored.payment();
+        boolean hasFurtherCapture = found != null
+                && registrations.mayHaveFurtherCapture(payment)
+                && !found.captured().equals(payment.captured())
+                && Registrations.isAtLeast(found.captured(), payment.captured());
+        if (hasFurtherCapture) {
+            registrations.intake.register(Registrations.withHigherCapture(payment, found.captured()));
+        }
+        long taken = payment.captured().minor() - stored.refundableMinor();
+        boolean mayLackRefund = isRead(payment, false)
+                && (found == null || found.refundedMinor() == null || found.refundedMinor() > taken);
+        if (mayLackRefund) {
+            PaymentReader.Fetched fetched = registrations.fetchOrRefuse(payment, List.of());
+            registrations.reader.storeWithDiscrepancies(fetched);
+        }
+        return hasFurtherCapture || mayLackRefund;
+    }
+
+    // A provider that can only list refunds, such as our ledger, is asked only if the amount depends on that list.
+    private boolean isRead(Payment payment, boolean needsBalance) {
+        ProviderGateway gateway =
+                registrations.providers.find(payment.providerRef().provider());
+        if (gateway == null) {
+            return false;
+        }
+        ProviderContract contract = gateway.contract();
+        return needsBalance
+                ? contract.canReadRefundsOfPayment()
+                : contract.capabilities().readsPayment();
+    }
+
+    private static RefusedException captureDiffers(Money shown, Money stated) {
+        return new RefusedException(
+                shown.currency().equals(stated.currency()) ? RefusalCode.AMOUNT_INVALID : RefusalCode.CURRENCY_MISMATCH,
+                "captured: the provider has captured " + shown + ", not " + stated);
+    }
+}

@@ -1,0 +1,208 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What a batch's check asks the provider, and whose word counts. Unless a test says otherwise, each payment has 100.00 captured. */
+@Tag("service")
+class BatchReadsTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> refunded = new HashMap<>();
+    private final List<Dispute> disputes = new ArrayList<>();
+    private final List<String> unanswered = new ArrayList<>();
+    private long captured = 10_000;
+    private Runnable beforeReply = () -> {};
+
+    private final DashboardProvider provider = new DashboardProvider(ACCOUNT) {
+        @Override
+        public ProviderContract contract() {
+            return super.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
+        }
+
+        @Override
+        public FoundPayment findPayment(String id) throws PaymentReadException {
+            requests.add("find " + id);
+            beforeReply.run();
+            if (!unanswered.isEmpty() && unanswered.remove(id)) {
+                throw new PaymentReadException(new NotSent("http_429"));
+            }
+            return new FoundPayment(id, euros(captured), disputes.isEmpty() ? refunded.getOrDefault(id, 0L) : null);
+        }
+
+        @Override
+        public PaymentResult readPayment(PaymentQuery query) {
+            requests.add("read " + query.providerPaymentId());
+            return new PaymentResult(
+                    new PaymentRead.Described(euros(captured), null, false, PaymentRead.RefundCoverage.EXPLAINED),
+                    super.readPayment(query).refunds(),
+                    disputes);
+        }
+    };
+
+    private void askProvider() {
+        shop.providers = new Providers(Map.of(LEDGER, provider));
+    }
+
+    @Test
+    @Timeout(60)
+    void each_payment_takes_one_request_and_several_are_open_at_once() {
+        askProvider();
+        shop.requests = Thread::startVirtualThread;
+        var allAreOpen = new Phaser(3);
+        beforeReply = allAreOpen::arriveAndAwaitAdvance;
+        List<BatchLine.Request> lines = new ArrayList<>(tickets(3));
+        lines.add(carrying("parking", "order-1", "debit-1", 500L));
+
+        shop.checked(ANN, lines);
+
+        assertThat(requests).containsExactlyInAnyOrder("find debit-1", "find debit-2", "find debit-3");
+    }
+
+    @Test
+    void the_preview_knows_what_was_refunded_before_we_knew_the_payment() {
+        askProvider();
+        refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 1_500L, "debit-4", 500L));
+
+        long id = shop.checked(ANN, tickets(4));
+
+        assertThat(shop.lines(id))
+                .extracting(LineResult::verdict, LineResult::code)
+                .containsExactly(
+                        tuple(LineVerdict.ALREADY_REFUNDED, null),
+                        tuple(LineVerdict.REFUSED, "exceeds_refundable"),
+                        tuple(LineVerdict.LOOKS_REPEATED, null),
+                        tuple(LineVerdict.READY, null));
+        assertThat(requests).hasSize(4);
+    }
+
+    @Test
+    void all_leaves_out_a_lost_dispute() {
+        askProvider();
+        disputes.add(new Dispute("dp", List.of("debit-1"), Dispute.Status.LOST, euros(4_000), null));
+
+        long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::amount).containsExactly(euros(6_000));
+    }
+
+    @Test
+    void all_of_a_registered_payment_has_its_second_capture_and_lacks_a_refund_that_no_webhook_reported() {
+        askProvider();
+        register(ACCOUNT, 4_000);
+        shop.sendTo(provider);
+        provider.make(null, 2_500);
+        refunded.put(ACCOUNT, 2_500L);
+
+        long id = shop.approved(List.of(line("all", "order-1", null)));
+        shop.runAndSend();
+
+        assertThat(shop.lines(id))
+                .extracting(LineResult::amount, LineResult::outcome, LineResult::code)
+                .containsExactly(tuple(euros(7_500), LineResult.Outcome.PAID, null));
+    }
+
+    @Test
+    void a_capture_that_the_provider_does_not_show_is_refused_in_the_preview() {
+        askProvider();
+        captured = 4_500;
+
+        long id = shop.checked(ANN, tickets(1));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("amount_invalid");
+    }
+
+    @Test
+    void a_file_cannot_raise_a_registered_capture() {
+        register("debit-1", 4_500);
+
+        long id = shop.approved(tickets(2));
+        shop.runAndSend();
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_conflict", null);
+        assertThat(registeredCapture()).isEqualTo(euros(4_500));
+    }
+
+    @Test
+    void a_file_cannot_raise_a_capture_that_was_registered_after_its_check() {
+        shop.approved(tickets(1));
+        register("debit-1", 4_500);
+
+        shop.runAndSend();
+
+        assertThat(shop.payouts("k-1")).isOne();
+        assertThat(registeredCapture()).isEqualTo(euros(4_500));
+    }
+
+    @Test
+    void one_refused_request_is_repeated_at_once_and_no_other() {
+        askProvider();
+        unanswered.add("debit-1");
+
+        shop.checked(ANN, tickets(2));
+
+        assertThat(requests).containsExactly("find debit-1", "find debit-2", "find debit-1");
+    }
+
+    @Test
+    void a_check_that_waits_asks_only_for_that_payment_and_only_when_its_pause_is_over() {
+        askProvider();
+        unanswered.addAll(List.of("debit-1", "debit-2", "debit-1"));
+        long id = shop.upload(ANN, tickets(2));
+        shop.store.asOwner("UPDATE batches SET changed_at = changed_at + INTERVAL 1 DAY");
+        shop.checkUploads();
+
+        shop.store.asOwner("UPDATE batches SET check_retry_at = check_retry_at + INTERVAL 1 DAY");
+        shop.checkUploads();
+        shop.store.asOwner("UPDATE batches SET check_retry_at = check_retry_at - INTERVAL 2 DAY");
+        shop.checkUploads();
+
+        assertThat(requests).containsExactly("find debit-1", "find debit-2", "find debit-1");
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.CHECKING);
+    }
+
+    private void register(String providerPaymentId, long minor) {
+        shop.store.paymentIntake.register(new Payment(
+                SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, providerPaymentId), euros(minor)));
+    }
+
+    private Money registeredCapture() {
+        return shop.store.payments.find(SHOP, "order-1").orElseThrow().payment().captured();
+    }
+
+    private static Money euros(long minor) {
+        return new Money(minor, "EUR");
+    }
+}
