@@ -60,3 +60,8 @@ WHERE b.ended_at IS NULL AND v.line > b.accepted_lines AND v.payment_id IS NOT N
 
 -- A hash of the refunds and outflows that the line's check saw (SeenMoney). Null if the payment was not registered then.
 ALTER TABLE batch_verdicts ADD COLUMN seen_money CHAR(32) NULL;
+
+/* [jooq ignore start] */
+-- Failures now pause a batch at any time, and not only among its first ten refunds.
+UPDATE batches SET pause = 'many_failures' WHERE pause = 'early_failures';
+/* [jooq ignore stop] */

@@ -12,6 +12,7 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
@@ -133,7 +134,9 @@ public final class BatchApi {
                 batch,
                 actor.operator() != null,
                 batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
-                BatchProgress.of(progress));
+                BatchProgress.of(
+                        progress,
+                        batch.state() == BatchState.CANCELLED ? reports.countMayStillBePaid(batch.id()) : null));
     }
 
     private static ProblemCode problemCode(Batches.RefusalReason reason) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param caller The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
  * @param state One of checking, checked, running, paused, finished and cancelled.
- * @param pause Why it is paused: {@code operator}, {@code caller}, {@code early_failures}, {@code low_balance},
+ * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance},
  *     {@code daily_limit} or {@code failover}.
  * @param note A text that explains the pause or cancellation. A caller does not see what an operator wrote.
  * @param lines How many lines the file has, without its header.
@@ -113,15 +113,18 @@ public record BatchResponse(
      * @param needsPerson How many lines wait for an operator's decision, by cause.
      * @param expectedEnd An estimate of when no line will be {@code waiting} any more, or of when the check ends. It is present only
      *     while lines are being checked or sent.
+     * @param mayStillBePaid At most this many lines may be paid in spite of the cancel, because their sends may have reached the provider.
+     *     It is present only for a cancelled batch.
      */
     public record BatchProgress(
             Map<String, Integer> outcomes,
             Map<String, Integer> needsPerson,
-            @Nullable Instant expectedEnd) {
-        static BatchProgress of(BatchReports.Progress progress) {
+            @Nullable Instant expectedEnd,
+            @Nullable Integer mayStillBePaid) {
+        static BatchProgress of(BatchReports.Progress progress, @Nullable Integer mayStillBePaid) {
             Map<String, Integer> causes = new LinkedHashMap<>();
             progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
-            return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd());
+            return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd(), mayStillBePaid);
         }
     }
 

@@ -134,6 +134,9 @@ class BatchPagesController {
                 .filter(provider -> batch.state() == BatchState.RUNNING
                         && providerControls.get(provider).sendsPaused())
                 .toList();
+        if (batch.state() == BatchState.CANCELLED) {
+            page.addObject("mayStillBePaid", reports.countMayStillBePaid(batch.id()));
+        }
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
         return page.addObject(
                         "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
@@ -249,7 +252,8 @@ class BatchPagesController {
 
     @GetMapping("/desk/batch/cancel")
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
-        return progressPage("batch-cancel", findOrThrow(id), user);
+        return progressPage("batch-cancel", findOrThrow(id), user)
+                .addObject("mayStillBePaid", reports.countMayStillBePaid(id));
     }
 
     /**

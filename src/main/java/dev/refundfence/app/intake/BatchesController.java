@@ -131,7 +131,7 @@ class BatchesController {
         return api.resume(actor(caller), id);
     }
 
-    /** Cancels every line that is not yet sent to its provider. Refunds that were already sent continue until they succeed or fail. */
+    /** Cancels every line that is not yet sent to its provider. {@code progress.may_still_be_paid} counts those that were sent, and have no outcome yet. */
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
     BatchResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String id) {

@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.rules.SeenMoney;
@@ -24,6 +25,7 @@ import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -34,7 +36,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +65,8 @@ record BatchAcceptance(
     private static final double SECONDS_QUEUED = 3;
     private static final int MIN_LINES_QUEUED = 10;
     private static final int MAX_LINES_QUEUED = 1_000;
+    // Without a limit, ten payments that can never be read would stop all other lines for a day.
+    private static final int MINUTES_OF_ROOM_FOR_RETRIES = 10;
     private static final int LINES_PER_STEP = 50;
     private static final String PAYMENT_CHANGED_MESSAGE =
             "payment_id: money has left the payment or come back since the check; if this line is still owed, upload it again with the same key";
@@ -106,7 +112,12 @@ record BatchAcceptance(
                 // The lines of a cancelled batch are accepted only to be looked up, and its queue is not served.
                 return lines.isEmpty() || batch.getState() == BatchState.CANCELLED
                         ? lines
-                        : lines.subList(0, Math.clamp(window - countDue(sql, lines.getFirst()), 0, lines.size()));
+                        : lines.subList(
+                                0,
+                                Math.clamp(
+                                        window - countDue(sql, lines.getFirst()) - countUnableToReach(sql, provider),
+                                        0,
+                                        lines.size()));
             }));
         }
         return next.stream()
@@ -117,9 +128,9 @@ record BatchAcceptance(
 
     private int mostLinesInThisStep() {
         int most = batch.getOnTrial()
-                ? BatchRows.TRIAL_LINES
+                ? BatchFailures.TRIAL_LINES
                         - transactions
-                                .read(sql -> BatchRows.readTrialRefunds(sql, batch))
+                                .read(sql -> new BatchFailures(sql, batch).readTrialRefunds())
                                 .size()
                 : LINES_PER_STEP;
         // While the daily limit pauses the batch, trying one line is enough to learn whether there is room again.
@@ -128,13 +139,13 @@ record BatchAcceptance(
 
     /** How many of the batch's refunds may be due at this provider. */
     private int window(String provider) {
-        double secondsPerRefund = providers.secondsPerRefund(provider);
+        double secondsPerRefund = providers.secondsPerRefundNow(provider);
         return secondsPerRefund == 0
                 ? MIN_LINES_QUEUED
                 : Math.clamp(Math.round(SECONDS_QUEUED / secondsPerRefund), MIN_LINES_QUEUED, MAX_LINES_QUEUED);
     }
 
-    /** Counts the batch's queue for this line's account. Refunds that are held, in review or waiting for a retry take no room. */
+    /** Counts the batch's queue for this line's account. Refunds that are held, in review or pending take no room. */
     private int countDue(DSLContext sql, CheckedLine line) {
         return sql.fetchCount(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_queue"),
@@ -144,6 +155,29 @@ record BatchAcceptance(
                 REFUND_JOBS.CALLER.eq(batch.getCaller()),
                 REFUND_JOBS.QUEUE_BATCH_ID.eq(batch.getId()),
                 REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
+    }
+
+    /**
+     * Counts the batch's refunds outside that queue whose sends wait to reach the provider. For example, Stripe answers every read of a
+     * payment with 502. If each failed read made room for another line, the outage would use up the keys of the whole file.
+     */
+    private int countUnableToReach(DSLContext sql, String provider) {
+        return sql.fetchCount(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                REFUND_JOBS.BATCH_ID.eq(batch.getId()),
+                waitsToReachProvider(DatabaseClock.NOW),
+                REFUND_JOBS.PROVIDER.eq(provider),
+                REFUND_JOBS.LANE.ne(Lane.BULK).or(REFUND_JOBS.DUE_AT.gt(DatabaseClock.NOW)));
+    }
+
+    /** Selects the refunds that take room at that time because their sends, or the reads before those, do not reach the provider. */
+    static Condition waitsToReachProvider(Field<Instant> at) {
+        return DSL.and(
+                REFUND_JOBS.BATCH_STATUS.eq(StopReason.UNREACHABLE.word()),
+                REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND),
+                DSL.condition(
+                        "{0} > {1} - INTERVAL {2} MINUTE",
+                        REFUND_JOBS.WAITING_SINCE, at, DSL.inline(MINUTES_OF_ROOM_FOR_RETRIES)));
     }
 
     private LineStep accept(CheckedLine line) {

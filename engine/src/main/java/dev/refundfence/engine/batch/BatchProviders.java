@@ -28,4 +28,9 @@ public record BatchProviders(PaymentPreviews payments, Providers providers, Prov
                 ? 0
                 : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / requestsPerSecond;
     }
+
+    @Override
+    public double secondsPerRefundNow(String provider) {
+        return secondsPerRefund(provider) / controls.get(provider).slowdown().share();
+    }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
@@ -19,6 +20,7 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,6 +54,9 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             .filter(RefundState::isClosed)
             .map(RefundState::word)
             .toList();
+    /** The reviews that follow the provider's refusal of a send. After a cancel, their refunds are not sent again. */
+    private static final List<ReviewReason> REFUSED_SENDS =
+            List.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.REFUSAL_UNCLEAR);
 
     /**
      * The payable lines of one provider and currency, as they were checked.
@@ -173,7 +178,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 isClosedRefundOf(row.getId()),
                 REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.countPayableLines(row);
-        Duration timePerRefund = ended > BatchRows.TRIAL_LINES
+        Duration timePerRefund = ended > BatchFailures.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)
                 : minSendingTime(row).dividedBy(Math.max(1, payable));
         return now.plus(timePerRefund.multipliedBy(waiting));
@@ -239,15 +244,39 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             if (row.getState() != BatchState.RUNNING) {
                 return false;
             }
-            // Further lines wait only for refunds that are queued or being sent.
+            if (row.getOnTrial() && new BatchFailures(sql, row).awaitsAnswers(since)) {
+                return true;
+            }
+            // Further lines wait only for refunds that are queued, being sent, or cannot reach the provider.
             awaited = awaited.and(DSL.or(
                     REFUND_JOBS.LANE.eq(Lane.BULK).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW)),
                     REFUND_JOBS.LANE.eq(Lane.ADMITTED),
+                    BatchAcceptance.waitsToReachProvider(DSL.val(since, REFUND_JOBS.CREATED_AT)),
                     REFUND_JOBS.STATE.eq(RefundState.RUNNING)));
         }
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
                 awaited.or(isClosedRefundOf(row.getId()).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+    }
+
+    /**
+     * How many lines a cancel cannot stop, and are not paid yet: their sends may have reached the provider, which has not said how they
+     * ended. An upper bound; after a failover it counts every open line. Reads each of the batch's open refunds.
+     */
+    public int countMayStillBePaid(long id) {
+        return transactions.read(sql -> {
+            BatchesRecord row = fetchBatchRow(sql, id);
+            if (BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
+                Map<LineResult.Outcome, Integer> lines = progress(sql, row).lines();
+                return lines.getOrDefault(LineResult.Outcome.WAITING, 0)
+                        + lines.getOrDefault(LineResult.Outcome.NEEDS_PERSON, 0);
+            }
+            return sql.fetchCount(
+                    REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                    isOpenRefundOf(id),
+                    REFUND_JOBS.FIRST_SENT_AT.isNotNull(),
+                    REFUND_JOBS.REVIEW_REASON.isNull().or(REFUND_JOBS.REVIEW_REASON.notIn(REFUSED_SENDS)));
+        });
     }
 
     /** By currency, the sum of the payable lines for this provider that have not become refunds yet. Reads each of those lines. */

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,7 +8,6 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.util.List;
@@ -18,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and changes a row of {@code batches}, within a transaction that is already open. */
 final class BatchRows {
-    /** A batch starts with a trial: this many refunds are sent first, and the rest follow unless most of these fail. */
-    static final int TRIAL_LINES = 10;
-
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_TEXT_LENGTH = 500;
 
@@ -39,15 +34,6 @@ final class BatchRows {
     static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
         int handledLines = row.getState() == BatchState.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
         return handledLines < row.getLineCount();
-    }
-
-    /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
-    static List<RefundJobsRecord> readTrialRefunds(DSLContext sql, BatchesRecord row) {
-        return sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
-                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
-                .orderBy(REFUND_JOBS.CREATED_AT)
-                .limit(TRIAL_LINES)
-                .fetch();
     }
 
     static int countPayableLines(BatchesRecord row) {

@@ -4,32 +4,23 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.engine.types.Lane;
-import dev.refundfence.provider.ReviewReason;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The automatic state changes of a started batch. It pauses after a failover or for a low balance, resumes after a top-up, and ends with
- * its last refund. It also ends the batch's <em>trial</em>: only the first ten lines are accepted until it is clear that most of them do not
- * fail for the same cause.
+ * The automatic state changes of a started batch. It pauses after a failover, for a low balance or for its {@link BatchFailures}, resumes
+ * after a top-up, and ends with its last refund.
  *
  * @param row the batch's row, locked in the transaction of {@code sql}
  */
@@ -71,48 +62,24 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
         // would pause a resumed batch at once.
         String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
         return providerLackingBalance == null
-                ? row.getOnTrial() && endTrialIfDecided()
+                ? judgeFailures()
                 : pause(BatchPauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
-    /**
-     * Ends the trial as soon as its result is certain. For example, six of the first ten refunds are in review because the provider has
-     * captured less than the file says: the batch pauses. Once no single cause can account for six failures, the batch's other refunds may
-     * be sent. Refunds that are retried during an outage do not count as failed.
-     */
-    private boolean endTrialIfDecided() {
-        List<RefundJobsRecord> trialRefunds = BatchRows.readTrialRefunds(sql, row);
-        Map.Entry<String, Long> commonest = trialRefunds.stream()
-                .flatMap(refund -> Stream.ofNullable(
-                        refund.getFailureCode() == null
-                                ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
-                                : refund.getFailureCode()))
-                .filter(cause -> !cause.equals(ReviewReason.INSUFFICIENT_BALANCE.word()))
-                .collect(Collectors.groupingBy(cause -> cause, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .max(Map.Entry.comparingByValue())
-                .orElse(Map.entry("", 0L));
-        long awaitingResult = trialRefunds.stream()
-                        .filter(BatchStateMonitor::mustTrialWaitFor)
-                        .count()
-                + (BatchRows.hasLinesToAcceptOrCancel(row) ? BatchRows.TRIAL_LINES - trialRefunds.size() : 0);
-        boolean mostFailedForOneCause = commonest.getValue() > BatchRows.TRIAL_LINES / 2;
-        if (!mostFailedForOneCause && commonest.getValue() + awaitingResult > BatchRows.TRIAL_LINES / 2) {
+    /** Pauses the batch for its failures, or ends its trial. Once every line is accepted, a pause would save next to nothing. */
+    private boolean judgeFailures() {
+        if (!BatchRows.hasLinesToAcceptOrCancel(row)) {
+            return false;
+        }
+        var failures = new BatchFailures(sql, row);
+        // The trial first: a failure that is stored between the two reads must not let it pass.
+        boolean endsTrial = row.getOnTrial() && !failures.isTrialUndecided(DatabaseClock.read(sql));
+        String cause = failures.findCauseToPause().orElse(null);
+        if (cause == null && !endsTrial) {
             return false;
         }
         row.setOnTrial(false);
-        return mostFailedForOneCause ? pause(BatchPauseReason.EARLY_FAILURES, commonest.getKey()) : row.update() == 1;
-    }
-
-    // A refund that is held, pending or to be retried may take days, so the trial waits only for first attempts.
-    private static boolean mustTrialWaitFor(RefundJobsRecord refund) {
-        return switch (refund.getState()) {
-            case RUNNING -> true;
-            case READY ->
-                refund.getLane() == Lane.ADMITTED || (refund.getLane() == Lane.BULK && refund.getAttempt() == 0);
-            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
-        };
+        return cause == null ? row.update() == 1 : pause(BatchPauseReason.MANY_FAILURES, cause);
     }
 
     private boolean pause(BatchPauseReason pause, @Nullable String note) {

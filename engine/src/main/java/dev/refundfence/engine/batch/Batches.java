@@ -147,7 +147,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             }
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
-            row.setOnTrial(BatchRows.countPayableLines(row) > BatchRows.TRIAL_LINES);
+            row.setOnTrial(BatchRows.countPayableLines(row) > BatchFailures.TRIAL_LINES);
             row.setEpoch(readDatabaseEpoch(sql));
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
@@ -265,7 +265,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         BatchPauseReason pause = row.getPause();
         return pause == BatchPauseReason.OPERATOR
                 || pause == BatchPauseReason.FAILOVER
-                || (pause == BatchPauseReason.EARLY_FAILURES && row.getUploadedBy() != null);
+                || (pause == BatchPauseReason.MANY_FAILURES && row.getUploadedBy() != null);
     }
 
     private static long readDatabaseEpoch(DSLContext sql) {

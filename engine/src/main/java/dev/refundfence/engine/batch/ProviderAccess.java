@@ -14,4 +14,7 @@ public interface ProviderAccess {
 
     /** The seconds that one refund takes at the provider's rate limit: 0.04 for two requests at 50 a second. */
     double secondsPerRefund(String provider);
+
+    /** The same at the present rate, which the provider's 429s may have lowered for some minutes. */
+    double secondsPerRefundNow(String provider);
 }

@@ -18,7 +18,7 @@ public enum BatchGate implements LowerCaseEnum {
      * except those whose earlier send may have paid the customer: they may be resent to get an outcome.
      */
     PAUSED,
-    /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. */
+    /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. It resends only where no look-up can decide. */
     CANCELLED;
 
     /** The gate of the selected row of {@code batches}, as its lower-case word. */

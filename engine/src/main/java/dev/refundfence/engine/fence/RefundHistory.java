@@ -165,7 +165,8 @@ public record RefundHistory(
                 lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
                 pauses.lockedOutUntil(),
                 Waits.waitOfStoppedCalls(row),
-                row.getFirstSentAt());
+                row.getFirstSentAt(),
+                pauses.batchGate() == BatchGate.CANCELLED);
     }
 
     /**

@@ -8,8 +8,8 @@ public enum BatchPauseReason implements LowerCaseEnum {
     OPERATOR,
     /** Its caller paused it. */
     CALLER,
-    /** Six of its first ten refunds failed, or went to review, for the same cause. The batch's note names that cause. */
-    EARLY_FAILURES,
+    /** Most of its latest refunds have failed, or are in review, for the same cause. The batch's note names that cause. */
+    MANY_FAILURES,
     /** The merchant's balance ran out at the provider that the note names. The batch resumes once we learn of a top-up. */
     LOW_BALANCE,
     /**

@@ -15,6 +15,7 @@ import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.WAITING;
 import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +55,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,7 +141,7 @@ class BatchRunTest {
     }
 
     @Test
-    void refunds_that_are_not_due_take_no_room_in_the_queue() {
+    void a_held_refund_takes_no_room_in_the_queue_and_one_that_cannot_reach_the_provider_takes_it_for_ten_minutes() {
         long id = approvedAndPastItsTrial(tickets(25));
         limitTo(1);
         shop.runWithoutSends();
@@ -150,11 +150,24 @@ class BatchRunTest {
         shop.store.disputes.setDisputed(SHOP, "order-11", true);
         shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
         shop.finish(shop.store.claim(shop.job("k-12")));
-        shop.store.rows.execute(
-                "UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 HOUR WHERE id = " + shop.job("k-12"));
+        shop.store.rows.changeTime(shop.job("k-12"), REFUND_JOBS.NEXT_RUN_AT, "next_run_at + INTERVAL 1 HOUR");
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(21);
+
+        shop.store.rows.changeTime(shop.job("k-12"), REFUND_JOBS.WAITING_SINCE, "waiting_since - INTERVAL 11 MINUTE");
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
+    }
+
+    @Test
+    void the_queue_shrinks_while_429s_lower_the_rate() {
+        long id = approvedAndPastItsTrial(tickets(22));
+        limitTo(4);
+        shop.store.rows.execute("UPDATE provider_controls SET slowed_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+
         shop.runWithoutSends();
 
-        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
     }
 
     @Test
@@ -276,6 +289,43 @@ class BatchRunTest {
     }
 
     @Test
+    void after_a_cancel_a_lost_request_is_not_resent_and_fails_only_when_it_can_no_longer_arrive() {
+        long id = shop.approved(tickets(3));
+        shop.runWithoutSends();
+        var lost = new ArrayList<SendRequest>();
+        List<Long> sent = List.of(shop.job("k-1"), shop.job("k-2"));
+        for (long job : sent) {
+            shop.provider.answersNext(send -> {
+                lost.add(send);
+                return ScriptedGateway.silence(new ProviderOutcome.Unknown("http_502"));
+            });
+            shop.finish(shop.store.claim(job));
+            takeTurns(job, 2, "1 MINUTE");
+            assertThat(shop.store.rows.job(job).getNextAction()).isEqualTo(NextAction.SEND);
+        }
+
+        shop.batches.cancel(id, ANN, "wrong file");
+        shop.runWithoutSends();
+        sent.forEach(job -> takeTurns(job, 4, "10 MINUTE"));
+        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 2), entry(CANCELLED, 1));
+        assertThat(shop.reports.countMayStillBePaid(id)).isEqualTo(2);
+
+        shop.provider.carryOut(lost.getFirst());
+        sent.forEach(job -> takeTurns(job, 2, "30 MINUTE"));
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(FAILED, 1), entry(CANCELLED, 1));
+        assertThat(shop.reports.countMayStillBePaid(id)).isZero();
+        assertThat(shop.sends()).isEqualTo(2);
+    }
+
+    private void takeTurns(long job, int turns, String timeBeforeEach) {
+        for (int turn = 0; turn < turns && shop.store.rows.job(job).getClosedAt() == null; turn++) {
+            shop.store.rows.goesBy(job, timeBeforeEach);
+            shop.finish(shop.store.claim(job));
+        }
+    }
+
+    @Test
     void a_cancel_that_overtakes_a_chunk_keeps_it_from_being_accepted() {
         long id = shop.approved(tickets(2));
         try (var late = afterReadingTheCursor(shop.runner()::advanceStartedBatches)) {
@@ -286,22 +336,6 @@ class BatchRunTest {
 
         assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 2));
         assertThat(shop.lines(id)).extracting(LineResult::state).containsOnlyNulls();
-    }
-
-    @Test
-    void a_batch_whose_first_refunds_fail_alike_pauses_after_ten_sends() {
-        long id = shop.approved(tickets(12));
-        IntStream.range(0, 10).forEach(send -> declineNext(new ProviderOutcome.Declined("account_closed")));
-
-        shop.runAndSend();
-
-        assertThat(shop.batch(id))
-                .extracting(Batch::pause, Batch::note)
-                .containsExactly(BatchPauseReason.EARLY_FAILURES, "account_closed");
-        assertThat(shop.sends()).isEqualTo(10);
-        shop.batches.resume(id, ANN);
-        shop.runAndSend();
-        assertThat(shop.outcomes(id)).containsOnly(entry(FAILED, 10), entry(PAID, 2));
     }
 
     @Test

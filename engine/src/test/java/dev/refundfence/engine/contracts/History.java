@@ -55,7 +55,8 @@ final class History {
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 ClaimFacts.waitBefore(calls),
-                firstSentAt);
+                firstSentAt,
+                false);
     }
 
     private Attempt next() {

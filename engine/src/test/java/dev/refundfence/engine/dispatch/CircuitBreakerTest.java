@@ -7,7 +7,9 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.Worker;
@@ -18,6 +20,9 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.report.Standstills;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -30,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** First sends wait while a provider answers none. Time passes only by changes of the database. */
 @Tag("service")
@@ -188,6 +194,27 @@ class CircuitBreakerTest {
         send(job, UNREACHABLE);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(state);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void probes_do_not_put_off_the_review_of_a_refund_that_its_own_payment_stops(boolean isOtherMoneyReported) {
+        long job = store.accepted();
+        if (isOtherMoneyReported) {
+            List<String> payment = List.of(store.rows.paymentOf(job).getProviderPaymentId());
+            Reports.hint(
+                    store,
+                    new ReportedRefund("by-hand", payment, new Money(500, "EUR"), ReportedRefund.Status.SUCCEEDED));
+        }
+        var totalDiffers = new ProviderOutcome.NotSent(StopReason.TOTAL_DIFFERS);
+        send(job, totalDiffers);
+        store.rows.goesBy(job, "25 HOUR");
+        open();
+
+        send(job, totalDiffers);
+
+        assertThat(store.rows.job(job).getReviewReason())
+                .isEqualTo(isOtherMoneyReported ? ReviewReason.REFUNDED_OUTSIDE : ReviewReason.TOTAL_DIFFERS);
     }
 
     @Test

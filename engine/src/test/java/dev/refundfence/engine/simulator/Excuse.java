@@ -18,7 +18,8 @@ enum Excuse {
     HIDDEN_IN_TOTAL("an unreported return hides the other payout in the payment's total"),
     NOT_LISTED_YET("the provider's list does not show the other payout yet"),
     DECLARED_WITHOUT_KEY("the shop declared the other payout as history, and gave no key"),
-    OTHER_AMOUNT("outside money of another amount left before the request, or after the refund had arrived"),
+    OTHER_AMOUNT(
+            "outside money, or an operator's line, of another amount left before the request, or after the refund had arrived"),
     BOTH_BY_HAND("both payouts are dashboard refunds, and no request for their debt ended unpaid"),
     TWO_KEYS("the debt was asked for under two keys, and no record shows that either ended unpaid"),
     OPERATORS_WERE_WARNED("operators were shown the other money, and went on"),

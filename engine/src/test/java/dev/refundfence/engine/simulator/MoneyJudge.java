@@ -68,6 +68,9 @@ final class MoneyJudge {
         if (truth.debit(request.payment()) != BankDebit.State.ARRIVED) {
             broken("M2 a send begins although the payment's money has not arrived", send);
         }
+        if (request.isOfCancelledBatch && story.isAt(Brand.STRIPE)) {
+            broken("M2 a send begins after its batch's cancel, although a look-up can decide", send);
+        }
         // A resend of a refund that is paid moves nothing more, or breaks M1.
         if (!truth.sentFor(request).isEmpty()) {
             return;
@@ -173,6 +176,9 @@ final class MoneyJudge {
         if (violations.excuseIf(payout.isHistory && payout.keyedAt == 0, Excuse.DECLARED_WITHOUT_KEY)) {
             return true;
         }
+        if (violations.excuseIf(isOperatorsLineOfOtherAmountPaidBefore(payout, request), Excuse.OTHER_AMOUNT)) {
+            return true;
+        }
         if (payout.cents == request.cents
                 || !(payout.way == Way.DASHBOARD || (payout.way == Way.DISPUTE && payout.status == Status.PAID))) {
             return false;
@@ -184,6 +190,18 @@ final class MoneyJudge {
         return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT)
                 || violations.excuseIf(
                         contract.looksUpByDifference() && payout.cents < request.cents, Excuse.ONLY_A_TOTAL);
+    }
+
+    /** Operators have paid 25.00 from a file, and the shop, which was told so, then asks for 30.00. Two debts would look the same. */
+    private boolean isOperatorsLineOfOtherAmountPaidBefore(Payout payout, Request request) {
+        Request line = payout.request;
+        return line != null
+                && line.isLine
+                && line.asker == Asker.OPERATOR
+                && line.heard == Heard.SUCCEEDED
+                && payout.cents != request.cents
+                && truth.requests(other -> other.debt == request.debt && other != line && other.acceptedAt > 0).stream()
+                        .allMatch(other -> other.acceptedAt > Math.max(payout.changedAt, payout.toldAt));
     }
 
     /**

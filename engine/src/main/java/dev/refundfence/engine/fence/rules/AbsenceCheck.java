@@ -18,22 +18,33 @@ final class AbsenceCheck {
     private final List<Instant> notFoundAt;
 
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
-        this(facts, contract, Instant.EPOCH);
+        this(facts, contract, facts.sendsVisibleFrom(contract), Instant.EPOCH);
     }
 
-    private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant countedFrom) {
+    private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant visibleFrom, Instant countedFrom) {
         this.lookUpGuarantees = contract.lookup();
-        this.visibleFrom = facts.sendsVisibleFrom(contract);
+        this.visibleFrom = visibleFrom;
         this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom).stream()
                 .filter(begun -> !begun.isBefore(countedFrom))
                 .toList();
+    }
+
+    /** Counts only the look-ups that would also show a send that took as long to arrive as a send can. A send must have begun. */
+    static AbsenceCheck afterLatestArrival(RefundFacts facts, ProviderContract contract) {
+        Instant visibleFrom = facts.lastSendBegunAt().orElseThrow().plus(contract.sendVisibleWithin());
+        return new AbsenceCheck(facts, contract, visibleFrom, Instant.EPOCH);
     }
 
     /** Whether a refund that the provider had accepted is gone. Only the look-ups since the provider last showed it count. */
     static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
         List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookUps();
         return !sinceShown.isEmpty()
-                && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
+                && new AbsenceCheck(
+                                facts,
+                                contract,
+                                facts.sendsVisibleFrom(contract),
+                                sinceShown.getFirst().begunAt())
+                        .hasEnoughNotFounds();
     }
 
     /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */

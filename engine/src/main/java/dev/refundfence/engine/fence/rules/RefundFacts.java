@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
  *     refund was not waiting
  * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
+ * @param isBatchCancelled whether the refund is a line of a batch that was cancelled
  */
 public record RefundFacts(
         NextAction action,
@@ -40,7 +41,8 @@ public record RefundFacts(
         DatabaseTrust trust,
         @Nullable Instant lockedUntil,
         @Nullable Wait waitBefore,
-        @Nullable Instant firstSentUnderAnyKeyAt) {
+        @Nullable Instant firstSentUnderAnyKeyAt,
+        boolean isBatchCancelled) {
 
     public RefundFacts {
         calls = List.copyOf(calls);
@@ -236,6 +238,18 @@ public record RefundFacts(
         return maySendHaveMovedMoney(contract)
                 && firstSentAt != null
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
+    }
+
+    /**
+     * Whether look-ups alone must settle a send that may have paid, because a resend would pay a line of a cancelled batch. False where
+     * they cannot: at Adyen only a resend reveals the outcome, and a refunded total does not tell whose refund is missing.
+     */
+    boolean mustLookUpInsteadOfResending(ProviderContract contract) {
+        return isBatchCancelled
+                && !undeclinedSendsThatMayHaveArrived().isEmpty()
+                && contract.lookup().findsWithoutId()
+                && !contract.looksUpByDifference()
+                && calls.stream().noneMatch(call -> call.stopReason() == StopReason.NO_LOOK_UP);
     }
 
     /** The latest consecutive look-ups that returned no refund, oldest first. */

@@ -110,6 +110,7 @@ public final class SendRules {
         onSend(LOST_COMMITS,              SendRules::lostCommitsNote),
         onSend(BATCH_CANCELLED,           SendRules::isSentButBatchCancelled, "its batch was cancelled"),
         onSend(DATABASE_IN_DOUBT,         SendRules::isCancelRequested,       "it or its batch was cancelled"),
+        onSend(LOOK_UP_FIRST,             SendRules::isResendAfterCancel,     "its batch was cancelled, so it is not sent again"),
 
         // Two findings of the payment's read come early, because they make the checks of our own records pointless.
         onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::currencyDiffersNote),
@@ -381,6 +382,10 @@ public final class SendRules {
     // This row only stops the send. The next try to claim the refund sees the cancel request and closes it.
     private boolean isCancelRequested() {
         return facts.refund().cancelRequested();
+    }
+
+    private boolean isResendAfterCancel() {
+        return history.mustLookUpInsteadOfResending(contract());
     }
 
     private @Nullable String currencyDiffersNote() {

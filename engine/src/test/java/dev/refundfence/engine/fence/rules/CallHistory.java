@@ -17,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of one refund, oldest first; the last is the current one. Times are seconds after {@link #START}. */
-record CallHistory(List<Call> calls) {
+record CallHistory(List<Call> calls, boolean isBatchCancelled) {
 
     static final Instant START = Instant.parse("2026-11-30T12:00:00Z");
 
@@ -25,7 +25,7 @@ record CallHistory(List<Call> calls) {
     private static final @Nullable String NO_RESULT = null;
 
     static CallHistory begin() {
-        return new CallHistory(List.of());
+        return new CallHistory(List.of(), false);
     }
 
     static Instant at(double seconds) {
@@ -63,6 +63,7 @@ record CallHistory(List<Call> calls) {
                 case "no-look-up" -> history.stopped(RECONCILE, seconds, StopReason.NO_LOOK_UP);
                 case "claim-send" -> history.claimOnly(SEND, seconds);
                 case "claim-look-up" -> history.claimOnly(RECONCILE, seconds);
+                case "cancel-batch" -> new CallHistory(history.calls, true);
                 default -> throw new IllegalArgumentException("no such step: " + step);
             };
         }
@@ -73,7 +74,7 @@ record CallHistory(List<Call> calls) {
     private CallHistory stopped(NextAction kind, double seconds, StopReason reason) {
         List<Call> longer = new ArrayList<>(calls);
         longer.add(new Call(new Attempt(calls.size() + 1L), kind, at(seconds), null, null, reason));
-        return new CallHistory(List.copyOf(longer));
+        return new CallHistory(List.copyOf(longer), isBatchCancelled);
     }
 
     private static @Nullable String outcome(String word) {
@@ -89,7 +90,7 @@ record CallHistory(List<Call> calls) {
                 calledAt,
                 outcome == null ? null : LowerCaseEnum.parse(OutcomeKind.class, outcome),
                 null));
-        return new CallHistory(List.copyOf(longer));
+        return new CallHistory(List.copyOf(longer), isBatchCancelled);
     }
 
     RefundFacts facts() {
@@ -111,6 +112,7 @@ record CallHistory(List<Call> calls) {
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 ClaimFacts.waitBefore(calls),
-                firstSentAt);
+                firstSentAt,
+                isBatchCancelled);
     }
 }

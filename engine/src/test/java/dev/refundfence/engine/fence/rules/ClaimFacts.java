@@ -70,7 +70,8 @@ public final class ClaimFacts {
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 null,
                 null,
-                null);
+                null,
+                false);
         return SendRules.findReasonToStop(new SendFacts(
                 now,
                 Contracts.BY_DIFFERENCE,

@@ -183,7 +183,8 @@ class SendRulesTest {
                         null),
                 null,
                 null,
-                null);
+                null,
+                false);
         return new SendFacts(
                 now,
                 Archetype.WEBHOOK_ONLY.contract(),

@@ -1,0 +1,140 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+
+/**
+ * Judges whether a running batch fails so often that its other lines should wait for a person. For example, a file has wrong ids from line
+ * 500 on. Adyen accepts each refund, and refuses it half a minute later. The batch pauses at the refusal of line 525.
+ *
+ * <p>The rule: one cause accounts for more than half of the 50 refunds up to its latest failure, and for at least six. Refunds are taken in
+ * the order of their acceptance, so it does not matter how late an answer comes. A refund counts as failed if it has failed, has come back
+ * or is in review. Takes no locks. Used in one transaction.
+ */
+record BatchFailures(DSLContext sql, BatchesRecord batch) {
+
+    /** A batch starts with a <em>trial</em>: only this many lines are accepted until it is clear that they will not pause it. */
+    static final int TRIAL_LINES = 10;
+
+    // Adyen's webhooks come within seconds or minutes. A bank's answer may take days, and must not hold the others up.
+    private static final Duration LONGEST_WAIT_FOR_ANSWER = Duration.ofMinutes(5);
+
+    // Long enough that the eight tickets of one closed card pause nothing.
+    private static final int REFUNDS_JUDGED_TOGETHER = 50;
+
+    private static final int FEWEST_FAILURES = TRIAL_LINES / 2 + 1;
+
+    // A low balance has a pause of its own, which ends by itself.
+    private static final Condition HAS_FAILED = REFUND_JOBS
+            .BATCH_STATUS
+            .in(RefundState.FAILED.word(), RefundState.RETURNED.word())
+            .or(REFUND_JOBS.BATCH_STATUS.in(Stream.of(ReviewReason.values())
+                    .filter(reason -> reason != ReviewReason.INSUFFICIENT_BALANCE)
+                    .map(reason -> new WaitsFor.Review(reason).word())
+                    .toList()));
+
+    private static final Field<String> CAUSE = DSL.coalesce(
+            REFUND_JOBS.REVIEW_REASON.coerce(String.class), REFUND_JOBS.FAILURE_CODE, REFUND_JOBS.BATCH_STATUS);
+
+    /** {@code sinceResume}: how many of them were accepted since the batch was started or last resumed. */
+    private record Failures(String cause, int total, int sinceResume, Instant latestAcceptedAt) {}
+
+    /**
+     * The failure code or review reason for which the batch should pause; empty if there is none. Whoever resumes a batch has seen its
+     * failures, so a cause pauses it again only when that cause's failures have more than doubled.
+     */
+    Optional<String> findCauseToPause() {
+        return countByCause().stream()
+                .filter(failures ->
+                        failures.sinceResume() >= FEWEST_FAILURES && failures.sinceResume() > failures.total() / 2)
+                .filter(this::areMostOfTheirStretch)
+                .map(Failures::cause)
+                .findFirst();
+    }
+
+    private List<Failures> countByCause() {
+        // Nobody has judged the trial's failures, even if the batch was paused and resumed meanwhile.
+        Instant resumedAt = batch.getOnTrial() ? batch.getStartedAt() : batch.getChangedAt();
+        Field<String> cause = CAUSE.as("cause");
+        return sql.select(
+                        cause,
+                        DSL.count(),
+                        DSL.count().filterWhere(REFUND_JOBS.CREATED_AT.ge(resumedAt)),
+                        DSL.max(REFUND_JOBS.CREATED_AT))
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), HAS_FAILED)
+                .groupBy(cause)
+                .fetch(Records.mapping(Failures::new));
+    }
+
+    private boolean areMostOfTheirStretch(Failures failures) {
+        Field<Boolean> hasThisCause = DSL.field(HAS_FAILED.and(CAUSE.eq(failures.cause())));
+        List<Boolean> stretch = sql.select(hasThisCause)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+                .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), REFUND_JOBS.CREATED_AT.le(failures.latestAcceptedAt()))
+                .orderBy(REFUND_JOBS.CREATED_AT.desc())
+                .limit(REFUNDS_JUDGED_TOGETHER)
+                .fetch(hasThisCause);
+        return Collections.frequency(stretch, true) > stretch.size() / 2;
+    }
+
+    /** Whether the trial's refunds may yet pause the batch. Five successes end that doubt, so Stripe's final answers cost no wait. */
+    boolean isTrialUndecided(Instant now) {
+        List<RefundJobsRecord> trial = readTrialRefunds();
+        long undecided = TRIAL_LINES
+                - trial.size()
+                + trial.stream()
+                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now))
+                        .count();
+        int commonest = countByCause().stream().mapToInt(Failures::total).max().orElse(0);
+        return commonest + undecided >= FEWEST_FAILURES;
+    }
+
+    /** Whether the trial, at that time, waited for the provider's final answer about any of its refunds. */
+    boolean awaitsAnswers(Instant at) {
+        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at));
+    }
+
+    /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
+    List<RefundJobsRecord> readTrialRefunds() {
+        return sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
+                .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()))
+                .orderBy(REFUND_JOBS.CREATED_AT)
+                .limit(TRIAL_LINES)
+                .fetch();
+    }
+
+    private static boolean awaitsFirstTry(RefundJobsRecord refund) {
+        return switch (refund.getState()) {
+            case RUNNING -> refund.getAttempt() == 1;
+            case READY ->
+                refund.getAttempt() == 0 && (refund.getLane() == Lane.ADMITTED || refund.getLane() == Lane.BULK);
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+        };
+    }
+
+    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now) {
+        boolean isUnderWay = refund.getState() == RefundState.RUNNING
+                || (refund.getState() == RefundState.READY && !(refund.getWaitsFor() instanceof WaitsFor.Held));
+        Instant since = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
+        return isUnderWay && now.isBefore(since.plus(LONGEST_WAIT_FOR_ANSWER));
+    }
+}

@@ -1,0 +1,144 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReviewReason;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A batch pauses itself when most of its refunds fail for one cause, wherever in the file and however late the answers come. */
+@Tag("service")
+class BatchFailuresTest {
+    private static final IntFunction<ProviderOutcome> PAID = line -> new ProviderOutcome.Succeeded("pr-" + line);
+    private static final IntFunction<ProviderOutcome> RECEIVED =
+            line -> new ProviderOutcome.Pending("pr-" + line, "received");
+    private static final IntFunction<ProviderOutcome> DECLINED = line -> new ProviderOutcome.Declined("account_closed");
+
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @BeforeEach
+    void queueTenLines() {
+        shop.controls.change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "a real limit"));
+    }
+
+    @Test
+    void the_first_ten_wait_for_their_webhooks_and_six_refusals_pause_the_batch() {
+        long id = shop.approved(tickets(11));
+        send(1, 10, RECEIVED);
+        refuseByWebhook(1, 5);
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::acceptedLines)
+                .containsExactly(null, 10);
+
+        refuseByWebhook(6, 6);
+
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::note, Batch::acceptedLines)
+                .containsExactly(BatchPauseReason.MANY_FAILURES, "refusal_unclear", 10);
+    }
+
+    @Test
+    void that_wait_is_no_standstill_and_ends_after_five_minutes() {
+        long id = shop.approved(tickets(11));
+        send(1, 10, RECEIVED);
+        shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 1 HOUR, runner_until = changed_at");
+        List<Long> stuck = shop.store.transactions.read(
+                sql -> BatchReports.stuckBatchIds(sql, DatabaseClock.read(sql).minusSeconds(120)));
+        assertThat(stuck).isEmpty();
+
+        shop.store.rows.execute("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL 5 MINUTE");
+        shop.runWithoutSends();
+
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(11);
+    }
+
+    @Test
+    void five_successes_end_that_wait() {
+        long id = shop.approved(tickets(11));
+        send(1, 4, PAID);
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
+
+        send(5, 5, PAID);
+
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(11);
+    }
+
+    @Test
+    @Tag("slow")
+    void later_on_26_refusals_among_50_pause_the_batch_although_newer_refunds_have_no_answer_yet() {
+        long id = shop.approved(tickets(95));
+        send(1, 30, PAID);
+        send(31, 80, RECEIVED);
+        refuseByWebhook(31, 55);
+        assertThat(shop.batch(id).pause()).isNull();
+
+        refuseByWebhook(56, 56);
+
+        assertThat(shop.batch(id).pause()).isEqualTo(BatchPauseReason.MANY_FAILURES);
+    }
+
+    @Test
+    void failures_for_different_causes_do_not_add_up() {
+        long id = shop.approved(tickets(25));
+
+        send(1, 10, line -> new ProviderOutcome.Declined("cause_" + line % 2));
+
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::acceptedLines)
+                .containsExactly(null, 20);
+    }
+
+    @Test
+    void after_a_resume_the_same_cause_pauses_the_batch_only_when_its_failures_have_more_than_doubled() {
+        long id = shop.approved(tickets(35));
+        send(1, 10, DECLINED);
+        assertThat(shop.batch(id))
+                .extracting(Batch::pause, Batch::note)
+                .containsExactly(BatchPauseReason.MANY_FAILURES, "account_closed");
+
+        shop.batches.resume(id, ANN);
+        send(11, 20, DECLINED);
+        assertThat(shop.batch(id).pause()).isNull();
+
+        send(21, 21, DECLINED);
+        assertThat(shop.batch(id).pause()).isEqualTo(BatchPauseReason.MANY_FAILURES);
+    }
+
+    /** Sends these lines. The runner works before every ten of them, and afterwards. */
+    private void send(int firstLine, int lastLine, IntFunction<ProviderOutcome> answer) {
+        for (int line = firstLine; line <= lastLine; line++) {
+            if (line % 10 == 1) {
+                shop.runWithoutSends();
+            }
+            ProviderOutcome outcome = answer.apply(line);
+            shop.provider.answersNext(send -> new ProviderResult(outcome, new Reply(outcome.word(), null, "{}")));
+            shop.finish(shop.store.claim(shop.job("k-" + line)));
+        }
+        shop.runWithoutSends();
+    }
+
+    private void refuseByWebhook(int firstLine, int lastLine) {
+        for (int line = firstLine; line <= lastLine; line++) {
+            long job = shop.job("k-" + line);
+            shop.store.evidenceArrived(
+                    job, new ProviderOutcome.Failed("pr-" + line, "not_found", ReviewReason.REFUSAL_UNCLEAR), true);
+            shop.finish(shop.store.claim(job));
+        }
+        shop.runWithoutSends();
+    }
+}
