@@ -482,6 +482,9 @@ public final class RefundPolicy {
             // No send can have reached the provider, and it has no look-up that could confirm that, so send now.
             return onNoSendReachedProvider();
         }
+        if (isOnlyAReportAgainstRefusal()) {
+            return lookUpAfter(Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff()), text);
+        }
         if (facts.hasDeclinedSend()) {
             // The provider declined an earlier send, so the refund counts as declined until a look-up finds it.
             return onDeclinedButMayBePaid(text);
@@ -503,6 +506,22 @@ public final class RefundPolicy {
         return !contract.lookup().findsWithoutId() && isResendAllowedNow()
                 ? resendOrReview(text)
                 : lookUpAfter(lookUpBackoff(), text);
+    }
+
+    /**
+     * Whether the refund waits for the check of a report. For example, Stripe has refused our only send, and a settlement file says that it
+     * was paid. Once look-ups have refuted that line, the refusal counts again, so the refund must not reach a review of its own before.
+     */
+    private boolean isOnlyAReportAgainstRefusal() {
+        Optional<Instant> since = facts.latestInconclusiveLookUps().stream()
+                .map(RefundFacts.Call::claimedAt)
+                .findFirst();
+        return facts.everySendWasDeclined()
+                && facts.failoverDoubt() == null
+                && contract.lookup().findsWithoutId()
+                && !contract.looksUpByDifference()
+                && since.isPresent()
+                && !hasExpired(contract.timeLimits().unknownFor(), since);
     }
 
     private Decision onNotFound(NotFound notFound) {

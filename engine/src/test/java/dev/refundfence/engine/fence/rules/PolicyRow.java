@@ -432,6 +432,13 @@ enum PolicyRow {
             """
             again, the last was past the limit  | send 0 unknown, send 7200 unknown, look-up 7261 not_found, look-up 10800 not_found | not_found | usual | 10801 | review outcome_unknown
             """),
+    REPORT_AGAINST_REFUSAL(
+            "Unknown",
+            "every send was declined, and a report that look-ups can check says otherwise: wait for that check, up to `unknown-for`",
+            "reschedule reconcile",
+            """
+            a false line, days later | send 0 declined, look-up 900000 not_found, look-up 900300 not_found | unknown | usual | 900301 | reschedule reconcile 2.0s
+            """),
     CANCELLED_BATCH_AWAITS_ARRIVAL(
             "NotFound or Declined",
             "a send of a cancelled batch is open, and look-ups can find it: no resend, but look-ups after `max-in-flight`",
