@@ -65,3 +65,13 @@ ALTER TABLE batch_verdicts ADD COLUMN seen_money CHAR(32) NULL;
 -- Failures now pause a batch at any time, and not only among its first ten refunds.
 UPDATE batches SET pause = 'many_failures' WHERE pause = 'early_failures';
 /* [jooq ignore stop] */
+
+-- The hash of a request for all that is left has the word instead of the amount (ValidRefundRequest.hash). The lines of
+-- earlier batches get that hash, so that the same line is still a repeat.
+/* [jooq ignore start] */
+UPDATE batch_lines l
+JOIN batches b ON b.id = l.batch_id
+JOIN refund_jobs j ON j.caller = b.caller AND j.operation_key = l.operation_key AND j.batch_id = b.id
+SET j.request_hash = SHA2(CONCAT(j.payment_id, CHAR(0), 'all', CHAR(0), j.currency), 256)
+WHERE l.request LIKE '%"amountMinor":null%';
+/* [jooq ignore stop] */

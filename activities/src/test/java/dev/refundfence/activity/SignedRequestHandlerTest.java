@@ -117,7 +117,19 @@ class SignedRequestHandlerTest {
         payments.register(payment("garbled", "ledger", 5000));
         assertThat(steps.accept(
                         new RefundRequest(
-                                "shop", "garbled-1", "garbled", 600, "EUR", null, null, false, null, null, "AAAA"),
+                                "shop",
+                                "garbled-1",
+                                "garbled",
+                                600,
+                                "EUR",
+                                null,
+                                null,
+                                false,
+                                null,
+                                null,
+                                "AAAA",
+                                null,
+                                null),
                         false))
                 .extracting("code")
                 .isEqualTo(RefusalCode.SIGNATURE_INVALID);

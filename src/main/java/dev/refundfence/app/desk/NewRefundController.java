@@ -29,7 +29,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
  * The page New refund: a form, a preview, and then the request. The refund's idempotency key is generated before the form is shown and is
- * part of its address, so a double click, a reload and the back button all repeat the same request.
+ * part of its address, so a double click, a reload and the back button all repeat the same request. The request carries the balance that the
+ * preview has shown, so of two people who preview the same refund at once, only the first makes it.
  */
 @Controller
 class NewRefundController {
@@ -93,7 +94,7 @@ class NewRefundController {
         OperatorRefund request;
         try {
             stored = requireOnePayment(form);
-            request = toRefundRequest(form, stored.payment());
+            request = toRefundRequest(form, stored.payment(), seenBalance(fields));
         } catch (ProblemException wrong) {
             return showForm(form, Message.of(wrong.problem()), model);
         }
@@ -190,14 +191,30 @@ class NewRefundController {
         return matches.getFirst();
     }
 
-    private static OperatorRefund toRefundRequest(Form form, Payment payment) {
+    /** The refundable minor units that the preview has shown; null before the preview. */
+    private static @Nullable Long seenBalance(Map<String, String> fields) {
+        String seen = fields.get("seen");
+        if (seen != null && !seen.matches("\\d{1,16}")) {
+            throw DeskProblem.DESK_FORM.exception("new_refund.damaged");
+        }
+        return seen == null ? null : Long.valueOf(seen);
+    }
+
+    private static OperatorRefund toRefundRequest(Form form, Payment payment, @Nullable Long seenBalance) {
         String currency = payment.captured().currency();
         long minor = AmountField.parseMinor(form.amount(), currency);
         if (form.reason().isEmpty()) {
             throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
         }
         return new OperatorRefund(
-                payment.caller().value(), form.key(), payment.paymentId(), minor, currency, form.reason());
+                payment.caller().value(),
+                form.key(),
+                payment.paymentId(),
+                minor,
+                currency,
+                form.reason(),
+                false,
+                seenBalance);
     }
 
     // 60 random bits, short enough to read out. If a key is ever repeated, the form says "already sent" and nothing is

@@ -69,13 +69,18 @@ enum IntakeProblem implements ProblemCode {
      */
     PAYMENT_DISPUTED(422, "Payment disputed"),
     /**
+     * The payment's balance is not the request's {@code seen_refundable_minor}, so this refund may have been made under another key. Every
+     * repeat with this idempotency key is refused too. Have a person check the payment's refunds before you ask with a new key.
+     */
+    BALANCE_CHANGED(422, "Balance differs from the one that was seen"),
+    /**
      * The amount is more than is left of the payment. Every repeat with this idempotency key is refused too. Read the payment's
      * {@code refundable_minor}, and ask with a new key.
      */
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
      * Too little is left of the payment for now: another refund awaits its approval, or a webhook, a file or one operator says that money
-     * went back to the customer, and that is not yet confirmed. Retry later, with the same key.
+     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund. Retry later, with the same key.
      */
     BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     /**

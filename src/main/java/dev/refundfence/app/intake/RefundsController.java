@@ -88,7 +88,10 @@ class RefundsController {
      * @param paymentId Your id of the payment. With {@code payment} it may be left out, and the provider's id of the payment is then used
      *     as yours.
      * @param payment The payment, which is registered first unless it is already. Leave it out for a registered payment.
-     * @param amountMinor The amount to refund.
+     * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
+     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. The reply has the amount.
+     * @param seenRefundableMinor The payment's {@code refundable_minor} as you believe it to be. If it is another, a new key is refused with
+     *     {@code balance_changed}. A repeated request is answered as always.
      * @param currency The payment's currency.
      * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeated request may give
      *     another reason; the first one is kept.
@@ -101,7 +104,9 @@ class RefundsController {
     record RefundBody(
             @Nullable String paymentId,
             PaymentsController.@Nullable PaymentBody payment,
-            long amountMinor,
+            @Nullable Long amountMinor,
+            @Nullable Boolean all,
+            @Nullable Long seenRefundableMinor,
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata,
@@ -126,18 +131,23 @@ class RefundsController {
             throw StrictJson.invalid(
                     "payment_id is missing: give your id of the payment, " + OperationKey.FORMAT_DESCRIPTION);
         }
+        if (body.amountMinor() == null && !Boolean.TRUE.equals(body.all())) {
+            throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
+        }
         var request = new RefundRequest(
                 caller,
                 key,
                 paymentId,
-                body.amountMinor(),
+                Objects.requireNonNullElse(body.amountMinor(), 0L),
                 body.currency(),
                 body.reason(),
                 body.metadata(),
                 Boolean.TRUE.equals(body.bulk()),
                 payment == null ? null : payment.toRequest(caller, paymentId),
                 null,
-                null);
+                null,
+                body.all(),
+                body.seenRefundableMinor());
         RefundResponse answer = accept(request, nonce);
         return answer.replayed()
                 ? ResponseEntity.ok(answer)

@@ -21,14 +21,19 @@ public final class RefundRequestService {
         this.requests = requests;
     }
 
-    /** One refund that an operator requests in the name of a calling service. The approving operator reads its {@code reason}. */
+    /**
+     * One refund that an operator requests in the name of a calling service. The approving operator reads its {@code reason}.
+     * {@link RefundRequest} explains the other fields.
+     */
     public record OperatorRefund(
             String caller,
             String operationKey,
             String paymentId,
             long amountMinor,
             String currency,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            boolean all,
+            @Nullable Long seenRefundableMinor) {}
 
     /** {@code status}: {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail. */
     public record RequestResult(
@@ -50,7 +55,13 @@ public final class RefundRequestService {
                 refund.amountMinor(),
                 refund.currency(),
                 refund.reason(),
-                null);
+                null,
+                false,
+                null,
+                null,
+                null,
+                refund.all(),
+                refund.seenRefundableMinor());
         return switch (RefundRequestValidator.parse(refundRequest)) {
             case RefundRequestValidator.Refused wrong ->
                 refused(refund, wrong.code().word(), wrong.message());

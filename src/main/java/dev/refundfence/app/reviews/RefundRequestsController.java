@@ -1,8 +1,10 @@
 package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.http.StrictJson;
 import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -28,7 +30,9 @@ class RefundRequestsController {
      * @param caller The caller that owns the payment.
      * @param operationKey The refund's idempotency key. It is in the same namespace as the keys that the caller itself uses.
      * @param paymentId The caller's id of the payment.
-     * @param amountMinor The amount to refund.
+     * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
+     * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. A dry run does not ask the provider.
+     * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is refused.
      * @param currency The payment's currency.
      * @param reason Optional. A text for the approver.
      */
@@ -37,7 +41,9 @@ class RefundRequestsController {
             String caller,
             String operationKey,
             String paymentId,
-            long amountMinor,
+            @Nullable Long amountMinor,
+            @Nullable Boolean all,
+            @Nullable Long seenRefundableMinor,
             String currency,
             @Nullable String reason) {}
 
@@ -45,13 +51,19 @@ class RefundRequestsController {
     @PostMapping("/refunds")
     RefundRequestService.RequestResult requestRefund(
             @RequestBody(required = true) OperatorRefundBody body, Principal operator) {
+        boolean all = Boolean.TRUE.equals(body.all());
+        if (body.amountMinor() == null && !all) {
+            throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
+        }
         var line = new RefundRequestService.OperatorRefund(
                 body.caller(),
                 body.operationKey(),
                 body.paymentId(),
-                body.amountMinor(),
+                Objects.requireNonNullElse(body.amountMinor(), 0L),
                 body.currency(),
-                body.reason());
+                body.reason(),
+                all,
+                body.seenRefundableMinor());
         return service.request(line, body.dryRun(), operator.getName());
     }
 }

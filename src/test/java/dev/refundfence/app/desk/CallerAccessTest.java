@@ -266,7 +266,8 @@ class CallerAccessTest {
         private final Map<String, String> values = new HashMap<>();
 
         Scene() {
-            var line = new RefundRequestService.OperatorRefund("shop", asked, payment, 100, "EUR", "goodwill");
+            var line = new RefundRequestService.OperatorRefund(
+                    "shop", asked, payment, 100, "EUR", "goodwill", false, null);
             desk.context.getBean(RefundRequestService.class).request(line, false, "ann");
             values.put("returned", "" + store.returned(store.closedAsSucceeded().jobId()));
             values.put("batch", upload("state = 'checked'"));

@@ -69,7 +69,8 @@ class ApprovalsApiTest {
     @ParameterizedTest
     @ValueSource(strings = {"vera", "removed"})
     void what_a_former_reviewer_asked_for_or_proposed_cannot_be_approved(String author) {
-        var asked = new RefundRequestService.OperatorRefund("desk-shop", name, "pay-" + name, 600, "TWD", null);
+        var asked = new RefundRequestService.OperatorRefund(
+                "desk-shop", name, "pay-" + name, 600, "TWD", null, false, null);
         fixture.bean(RefundRequestService.class).request(asked, false, author);
         String key = fixture.lookedUp(5_000, "TWD");
         var before = new Resolutions(

@@ -150,6 +150,20 @@ class DeskNewRefundIT {
                 .contains("11 refunds are rejected");
     }
 
+    @Test
+    void a_refund_is_refused_if_a_colleague_has_made_one_since_its_preview() {
+        shop.capture("order-8009", 12_000, "EUR");
+        ann.open("/desk/payment?caller=gallery&id=order-8009")
+                .follow("Refund this payment")
+                .type("Amount", "30")
+                .type("Reason", "broken")
+                .press("Preview");
+        String colleagues = ask("order-8009", "30", "broken");
+
+        assertThat(ann.press("Ask for this refund").text()).contains("balance has changed since the preview");
+        assertThat(shop.storedRefunds(colleagues)).isOne();
+    }
+
     /** Returns the operation key. */
     private static String ask(String payment, String amount, String reason) {
         String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);

@@ -91,6 +91,24 @@ abstract class RefundClientSuite {
     }
 
     @Test
+    void a_second_click_is_refused_for_the_balance_that_it_has_seen_and_all_is_the_rest() throws Exception {
+        var first = new NewRefund(id, id, euros(30)).ifRefundableIs(euros(100));
+        var rest = NewRefund.allThatIsLeft(id + 3, id, "EUR").withReason("cancelled", Map.of());
+        assertThat(refunds.request(first)).isEqualTo(new Acceptance.Accepted());
+        refunds.await(id, PATIENCE);
+
+        assertThat(refusal(new NewRefund(id + 2, id, euros(30)).ifRefundableIs(euros(100))))
+                .isEqualTo("balance_changed");
+        assertThat(refunds.await(id + 2, PATIENCE).failureCode()).isEqualTo("balance_changed");
+        assertThat(refunds.request(rest)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.await(rest.key(), PATIENCE).request().amount()).isEqualTo(euros(70));
+
+        assertThat(List.of(refunds.request(first), refunds.request(rest)))
+                .containsOnly(new Acceptance.AlreadyAccepted());
+        assertThat(paid()).containsExactlyInAnyOrder(3_000L, 7_000L);
+    }
+
+    @Test
     void a_payment_has_one_id_and_an_id_one_payment() {
         assertThat(refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
         assertThat(List.of(

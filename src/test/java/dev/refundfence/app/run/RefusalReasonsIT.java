@@ -86,6 +86,35 @@ class RefusalReasonsIT {
         assertThat(scene.page(desk)).contains(TRANSFER);
     }
 
+    @Test
+    void a_reference_that_adyen_does_not_find_can_be_corrected_once_operators_have_ended_its_refund()
+            throws InterruptedException {
+        RefusalScene scene = refusedByAdyen("capture-reference", "Transaction not found");
+        String right = scene.fake().paymentId(7_199);
+        scene.fake().capture(right, 8_000, "EUR");
+        String path = "/v1/payments/" + scene.name() + "/correction";
+        String body = """
+            {"provider":"adyen","provider_payment_id":"%s","captured_minor":8000,"currency":"EUR"}""".formatted(right);
+        assertThat(RefusalScene.CLIENT.post(path, null, body).status()).isEqualTo(409);
+        scene.age("2 HOUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+
+        assertThat(RefusalScene.CLIENT.post(path, null, body).status()).isEqualTo(200);
+        String all = """
+            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(scene.name());
+        assertThat(RefusalScene.CLIENT
+                        .post("/v1/refunds", "right-reference", all)
+                        .status())
+                .isEqualTo(201);
+
+        SHOP.await(
+                "the send",
+                "right-reference",
+                () -> !scene.fake().paidOrPendingAmounts(right).isEmpty());
+        assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
+        assertThat(scene.moved()).isEmpty();
+    }
+
     private static RefusalScene refusedByAdyen(String name, String reason) throws InterruptedException {
         RefusalScene scene = RefusalScene.at(SHOP, "adyen", name, 8_000);
         ((FakeAdyen) scene.fake()).refuseNext(scene.id(), reason);

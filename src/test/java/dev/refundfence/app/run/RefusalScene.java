@@ -17,8 +17,7 @@ record RefusalScene(Shop shop, String provider, String name, String id, long min
     static final String CALLER = "refusals";
 
     private static final Stack STACK = SharedStack.STACK;
-    private static final IntakeClient CLIENT =
-            new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    static final IntakeClient CLIENT = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

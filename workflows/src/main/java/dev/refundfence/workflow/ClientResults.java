@@ -34,7 +34,7 @@ public final class ClientResults {
 
     private static final Pattern HTTP_FIELD_NAME =
             Pattern.compile("\\b(operation_key|payment_id|amount_minor|captured_minor|provider_account"
-                    + "|provider_payment_id|provider_refund_id|earlier_refunds|refunded_at)\\b");
+                    + "|seen_refundable_minor|provider_payment_id|provider_refund_id|earlier_refunds|refunded_at)\\b");
     private static final Pattern NEXT_WORD = Pattern.compile("_([a-z])");
 
     private ClientResults() {}

@@ -112,7 +112,9 @@ public final class HttpRefundClient implements RefundClient {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("payment_id", refund.paymentId());
         body.put("payment", refund.payment() == null ? null : paymentBody(refund.payment()));
-        body.put("amount_minor", refund.amount().minor());
+        body.put("amount_minor", refund.all() ? null : refund.amount().minor());
+        body.put("all", refund.all() ? true : null);
+        body.put("seen_refundable_minor", refund.seenRefundableMinor());
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());

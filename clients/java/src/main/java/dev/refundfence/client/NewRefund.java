@@ -6,16 +6,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata and {@code bulk} are not compared,
- * and those of the first request are kept. Immutable.
+ * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata, {@code bulk} and the seen balance
+ * are not compared, and those of the first request are kept. Immutable.
  *
  * @param key the idempotency key, one for each decision to refund, such as {@code return-7731}; see {@link OperationKey} for its form
  * @param paymentId the caller's own id of the payment, as it was registered
- * @param amount more than zero, in the payment's currency
+ * @param amount more than zero, in the payment's currency; zero with {@code all}
  * @param reason the caller's free text, of at most {@value #MAX_REASON_LENGTH} characters; null if none
  * @param metadata the caller's labels; may be empty
  * @param bulk see {@link #asBulk}
  * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
+ * @param all see {@link #allThatIsLeft(String, String, String)}
+ * @param seenRefundableMinor see {@link #ifRefundableIs}; null for no such condition
  */
 public record NewRefund(
         String key,
@@ -24,7 +26,9 @@ public record NewRefund(
         @Nullable String reason,
         Map<String, String> metadata,
         boolean bulk,
-        @Nullable NewPayment payment) {
+        @Nullable NewPayment payment,
+        boolean all,
+        @Nullable Long seenRefundableMinor) {
 
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON_LENGTH = 500;
@@ -33,7 +37,15 @@ public record NewRefund(
     public NewRefund {
         JsonFields.requireValidId("key", key);
         JsonFields.requireValidId("paymentId", paymentId);
-        JsonFields.requireAmountInRange("amount", amount);
+        if (!all) {
+            JsonFields.requireAmountInRange("amount", amount);
+        } else if (amount.minor() != 0) {
+            throw new IllegalArgumentException("amount must be zero in a request for all that is left");
+        }
+        if (seenRefundableMinor != null && (seenRefundableMinor < 0 || seenRefundableMinor > Money.MAX_MINOR)) {
+            throw new IllegalArgumentException(
+                    "the seen balance must be from 0 to " + Money.MAX_MINOR + " minor units");
+        }
         if (reason != null && reason.length() > MAX_REASON_LENGTH) {
             throw new IllegalArgumentException(
                     "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
@@ -42,6 +54,18 @@ public record NewRefund(
             throw new IllegalArgumentException("paymentId must be that of the payment, " + payment.paymentId());
         }
         metadata = Map.copyOf(metadata);
+    }
+
+    /** Creates a request for a stated amount, whatever the payment's balance is. */
+    public NewRefund(
+            String key,
+            String paymentId,
+            Money amount,
+            @Nullable String reason,
+            Map<String, String> metadata,
+            boolean bulk,
+            @Nullable NewPayment payment) {
+        this(key, paymentId, amount, reason, metadata, bulk, payment, false, null);
     }
 
     /** Creates a request for a registered payment, which is not marked as bulk. */
@@ -60,9 +84,38 @@ public record NewRefund(
         this(key, payment.paymentId(), amount, null, Map.of(), false, payment);
     }
 
+    /**
+     * Creates a request for all that is left of a registered payment. The service works out the amount once, when it accepts the request,
+     * and {@link Refund#request} then shows it. While another refund of the payment is open, the answer is {@link Acceptance.Deferred}.
+     *
+     * @param currency the payment's, as an upper-case ISO 4217 code
+     */
+    public static NewRefund allThatIsLeft(String key, String paymentId, String currency) {
+        return new NewRefund(key, paymentId, new Money(0, currency), null, Map.of(), false, null, true, null);
+    }
+
+    /** As {@link #allThatIsLeft(String, String, String)}, for a request that carries its payment. */
+    public static NewRefund allThatIsLeft(String key, NewPayment payment, String currency) {
+        return new NewRefund(
+                key, payment.paymentId(), new Money(0, currency), null, Map.of(), false, payment, true, null);
+    }
+
+    /**
+     * A copy that is accepted only if this much of the payment is refundable. For example, a clerk sees 100.00 and clicks twice for 30.00,
+     * under two keys. The second request finds 70.00, and fails with {@code balance_changed}. A repeat under the same key is not affected.
+     *
+     * @throws IllegalArgumentException if {@code seen} is negative or in another currency than the request
+     */
+    public NewRefund ifRefundableIs(Money seen) {
+        if (!seen.currency().equals(amount.currency())) {
+            throw new IllegalArgumentException("the seen balance must be in " + amount.currency());
+        }
+        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment, all, seen.minor());
+    }
+
     /** A copy with this reason and metadata. */
     public NewRefund withReason(@Nullable String reason, Map<String, String> metadata) {
-        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment);
+        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment, all, seenRefundableMinor);
     }
 
     /**
@@ -70,7 +123,7 @@ public record NewRefund(
      * used up, single refunds overtake bulk refunds. Nothing else differs.
      */
     public NewRefund asBulk() {
-        return new NewRefund(key, paymentId, amount, reason, metadata, true, payment);
+        return new NewRefund(key, paymentId, amount, reason, metadata, true, payment, all, seenRefundableMinor);
     }
 
     /** Whether {@code other} has the same payment and amount, and so would be a repeat, not a conflict, if it used this request's key. */
@@ -83,6 +136,6 @@ public record NewRefund(
     /** Omits reason and metadata, which may hold personal data. */
     @Override
     public String toString() {
-        return "refund " + key + ": " + amount + " of " + paymentId;
+        return "refund " + key + ": " + (all ? "all that is left" : amount) + " of " + paymentId;
     }
 }

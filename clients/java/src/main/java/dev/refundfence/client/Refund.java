@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param request what was requested, with the reason, metadata and {@code bulk} of the first request. Its {@code payment} is always null.
  *     Its {@code paymentId} is the id under which the service has stored the payment, which may differ from the id in the
- *     {@link NewRefund#payment} that was sent
+ *     {@link NewRefund#payment} that was sent. It has no seen balance, and states the amount that "all that is left" has come to
  * @param paidAmount the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
  *     if the provider paid another amount and operators accepted that
  * @param providerRefundId the provider's id of the refund; null while none is known

@@ -158,13 +158,19 @@ final class Delivery {
     /**
      * Whether the refund that Refund Fence has under the request's key is this request. Normally payment id and amount must be equal. But
      * if the request carries its payment, Refund Fence may store that under another id (Stripe's charge ch_1 as its payment intent pi_1).
-     * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request.
+     * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request. A request for all that is
+     * left has no amount to compare, so that answer decides.
      */
     private static boolean isSameRefund(NewRefund request, Acceptance answer, Refund stored) {
         boolean isStored = answer instanceof Acceptance.Accepted
                 || answer instanceof Acceptance.AlreadyAccepted
                 || (answer instanceof Acceptance.Refused refused
                         && refused.code().equals(stored.failureCode()));
+        if (request.all()) {
+            return isStored
+                    && (request.payment() != null
+                            || stored.request().paymentId().equals(request.paymentId()));
+        }
         return stored.request().hasSamePaymentAndAmount(request)
                 || (request.payment() != null
                         && isStored

@@ -32,6 +32,8 @@ final class OutboxJson {
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
         body.put("bulk", refund.bulk());
+        body.put("all", refund.all() ? true : null);
+        body.put("seen_refundable_minor", refund.seenRefundableMinor());
         body.put("payment", refund.payment() == null ? null : toJson(refund.payment()));
         return write(body);
     }
@@ -64,7 +66,9 @@ final class OutboxJson {
                 (String) body.get("reason"),
                 metadata,
                 Boolean.TRUE.equals(body.get("bulk")),
-                body.get("payment") instanceof String payment ? parsePayment(payment) : null);
+                body.get("payment") instanceof String payment ? parsePayment(payment) : null,
+                Boolean.TRUE.equals(body.get("all")),
+                body.get("seen_refundable_minor") instanceof Number seen ? seen.longValue() : null);
     }
 
     private static EarlierRefund parseEarlierRefund(Map<?, ?> entry) {

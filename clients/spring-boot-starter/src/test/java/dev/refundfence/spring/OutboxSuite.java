@@ -268,6 +268,21 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void a_second_click_is_heard_as_failed_and_all_as_the_rest() {
+        for (String click : List.of("first", "second")) {
+            commit(() -> refunds.request(new NewRefund(click, PAYMENT, euros(30)).ifRefundableIs(euros(100))));
+            relay.drain();
+        }
+        commit(() -> refunds.request(NewRefund.allThatIsLeft("rest", "pay", "EUR")));
+        commit(() -> refunds.request(NewRefund.allThatIsLeft("rest", "pay", "EUR")));
+        relay.drain();
+
+        assertThat(heard()).containsExactly("first SUCCEEDED", "second FAILED", "rest SUCCEEDED");
+        assertThat(service.paidRefunds()).map(NewRefund::amount).containsExactly(euros(30), euros(70));
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void only_a_request_that_was_refused_as_wrong_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));

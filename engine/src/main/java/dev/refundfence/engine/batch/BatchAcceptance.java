@@ -418,7 +418,9 @@ record BatchAcceptance(
                 checked.getPaymentId(),
                 line.amount(),
                 new ValidRefundRequest.Extras(asked.reason(), asked.metadata(), true),
-                asked.payment());
+                asked.payment(),
+                asked.amountMinor() == null,
+                null);
         return new RefundIntake.BatchRequest(
                 request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
     }

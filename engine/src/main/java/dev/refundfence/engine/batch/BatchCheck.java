@@ -13,7 +13,7 @@ import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
@@ -345,10 +345,17 @@ final class BatchCheck {
         }
         verdict.setAmountMinor(amountMinor);
         var amount = new Money(amountMinor, verdict.getCurrency());
-        var request = new ValidRefundRequest(key, row.getPaymentId(), amount, ValidRefundRequest.Extras.NONE);
+        var request = new ValidRefundRequest(
+                key,
+                row.getPaymentId(),
+                amount,
+                ValidRefundRequest.Extras.NONE,
+                null,
+                line.amountMinor() == null,
+                null);
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
-        } else if (stored.getRequestHash().equals(request.hash())) {
+        } else if (RefundIntake.isRepeatOf(stored, request)) {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
@@ -357,7 +364,7 @@ final class BatchCheck {
 
     /** Resolves the amount "all" to minor units. If that fails, marks {@code verdict} as refused and returns null. */
     private @Nullable Long resolveAmountAll(ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        if (payment.books != null && hasUndecidedMoney(payment.row, payment.books)) {
+        if (payment.books != null && AllThatIsLeft.isUndecided(payment.books, Disputes.isDisputed(payment.row))) {
             CheckedLine.markRefused(
                     verdict,
                     RefusalCode.BALANCE_UNDECIDED.word(),
@@ -374,13 +381,6 @@ final class BatchCheck {
             return null;
         }
         return left;
-    }
-
-    // Example: 4.50 of a ticket of 45.00 are reserved by a batch that is being cancelled. "All" would pay 40.50.
-    // During a dispute, "all" includes the reported money anyway.
-    private static boolean hasUndecidedMoney(PaymentsRecord row, PaymentBooks books) {
-        PaymentBooks.BalanceBreakdown balance = books.balance();
-        return balance.reserved() > 0 || (balance.reported() > 0 && !Disputes.isDisputed(row));
     }
 
     private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {

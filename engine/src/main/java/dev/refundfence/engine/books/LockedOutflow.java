@@ -235,7 +235,8 @@ public final class LockedOutflow {
         if (namesPayment && !staysOnItsPayment && maySetPayment) {
             boolean preferPaymentIds = fromProvider
                     && job != null
-                    && Outflows.namesAnotherRegisteredPayment(sql, row, report, job.getCaller(), job.getPaymentId());
+                    && Outflows.namesAnotherRegisteredPayment(
+                            sql, row, report.providerPaymentIds(), job.getCaller(), job.getPaymentId());
             linkToPayment(report.providerPaymentIds(), job, preferPaymentIds);
         }
         boolean correctsOperators = fromProvider && row.getOverruled();
@@ -265,7 +266,7 @@ public final class LockedOutflow {
                 || !outflow().lowersBalance()
                 || (row.getCaller() != null
                         && Outflows.namesAnotherRegisteredPayment(
-                                sql, row, report, row.getCaller(), row.getPaymentId()));
+                                sql, row, report.providerPaymentIds(), row.getCaller(), row.getPaymentId()));
     }
 
     /**
@@ -283,12 +284,8 @@ public final class LockedOutflow {
 
     /** Links the outflow to {@code job}, or else to the payment with these ids. If both are given and disagree, the flag decides. */
     private void linkToPayment(List<String> paymentIds, @Nullable RefundJobsRecord job, boolean preferPaymentIds) {
-        boolean onItsPayment = job != null
-                && (!preferPaymentIds
-                        || paymentIds.isEmpty()
-                        || paymentIds.contains(LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId())
-                                .row
-                                .getProviderPaymentId()));
+        boolean onItsPayment =
+                job != null && (!preferPaymentIds || paymentIds.isEmpty() || mayNamePaymentOf(job, paymentIds));
         if (onItsPayment) {
             linkToRefund(Objects.requireNonNull(job));
         } else if (!paymentIds.isEmpty()) {
@@ -308,6 +305,21 @@ public final class LockedOutflow {
                 unlinkFromRefund();
             }
         }
+    }
+
+    /**
+     * Whether these may be the provider's ids of the refund's payment. For example, Adyen refuses 30.00, the caller corrects the payment's
+     * id, and Adyen then pays the 30.00 under the old id. They stay with their refund, where they open a case and stop its replacement.
+     */
+    private boolean mayNamePaymentOf(RefundJobsRecord job, List<String> paymentIds) {
+        PaymentsRecord payment = LockedPayment.lockExisting(sql, job.getCaller(), job.getPaymentId()).row;
+        boolean wasSentToOldId = job.getFirstSentAt() != null
+                && payment.getIdCorrectedAt() != null
+                && job.getFirstSentAt().isBefore(payment.getIdCorrectedAt());
+        return paymentIds.contains(payment.getProviderPaymentId())
+                || (wasSentToOldId
+                        && !Outflows.namesAnotherRegisteredPayment(
+                                sql, row, paymentIds, job.getCaller(), job.getPaymentId()));
     }
 
     /** Moves the outflow to this payment, which unlinks it from any refund of another payment. Null for an unregistered payment. */

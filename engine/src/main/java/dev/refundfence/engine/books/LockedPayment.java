@@ -207,12 +207,17 @@ public final class LockedPayment {
 
     /**
      * Replaces the registration. If the provider's id changes, the payment loses the outflows and disputes of the old id, and gets those of
-     * the new id. Throws {@link DuplicateKeyException} if the new id is registered already.
+     * the new id. The failed outflows of its own sends stay, so that a late report about one still finds its refund. Throws
+     * {@link DuplicateKeyException} if the new id is registered already.
      */
     public void replaceRegistration(Payment payment) {
         boolean moves = !payment.providerRef().equals(providerRef());
         if (moves) {
-            for (Outflow reported : allBooks().outflows()) {
+            PaymentBooks books = allBooks();
+            for (Outflow reported : books.outflows()) {
+                if (books.isOfSentRefund(reported)) {
+                    continue;
+                }
                 LockedOutflow outflow = LockedOutflow.lock(sql, reported.id());
                 outflow.detachFromPayment(row.getProviderPaymentId());
                 outflow.save();

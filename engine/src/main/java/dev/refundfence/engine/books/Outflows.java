@@ -100,12 +100,12 @@ public final class Outflows {
     }
 
     static boolean namesAnotherRegisteredPayment(
-            DSLContext sql, OutflowsRecord row, ReportedRefund report, String caller, String paymentId) {
+            DSLContext sql, OutflowsRecord row, List<String> providerPaymentIds, String caller, String paymentId) {
         return sql.fetchExists(
                 PAYMENTS,
                 PAYMENTS.PROVIDER.eq(row.getProvider()),
                 PAYMENTS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
-                PAYMENTS.PROVIDER_PAYMENT_ID.in(report.providerPaymentIds()),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds),
                 PaymentTables.isPayment(caller, paymentId).not());
     }
 

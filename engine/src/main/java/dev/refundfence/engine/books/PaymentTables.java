@@ -16,6 +16,8 @@ import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Collection;
@@ -68,6 +70,7 @@ public final class PaymentTables {
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
             REFUND_JOBS.OPERATION_KEY,
+            REFUND_JOBS.REQUEST_HASH,
             REFUND_JOBS.AMOUNT_MINOR,
             REFUND_JOBS.CURRENCY,
             REFUND_JOBS.CREATED_AT,
@@ -345,6 +348,14 @@ public final class PaymentTables {
                                         new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
                                 row.get(REFUND_JOBS.CLOSED_AT))
                         : null,
-                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)));
+                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)),
+                asksForAll(row),
+                RefusalCode.BALANCE_CHANGED.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)));
+    }
+
+    /** Whether the refund in this row of {@code refund_jobs} was requested as all that is left of its payment. */
+    public static boolean asksForAll(Record job) {
+        return ValidRefundRequest.hashOfAll(job.get(REFUND_JOBS.PAYMENT_ID), job.get(REFUND_JOBS.CURRENCY))
+                .equals(job.get(REFUND_JOBS.REQUEST_HASH));
     }
 }

@@ -30,6 +30,7 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,7 +112,13 @@ public final class EvidenceApplier {
             if (refusedAndPaid) {
                 PaymentReads.requestAndStopSends(Objects.requireNonNull(refund).payment);
             } else if (isPaidAfterItsFailure(outflow.row(), reported)) {
-                LockedPayment.lock(sql, origin.provider(), origin.account(), reported.providerPaymentIds())
+                // The outflow's payment has another id than the report's if the caller has corrected that since.
+                Stream.concat(
+                                LockedPayment.lock(
+                                        sql, origin.provider(), origin.account(), reported.providerPaymentIds())
+                                        .stream(),
+                                Stream.ofNullable(outflow.payment()))
+                        .distinct()
                         .forEach(PaymentReads::requestAndStopSends);
             }
         }

@@ -167,7 +167,7 @@ public final class PaymentIntake {
         }
     }
 
-    /** Replaces a wrong registration, with an audit entry. Once a refund was sent, only the captured amount can change. */
+    /** Replaces a wrong registration, with an audit entry. Once a send may have paid, only the captured amount can change. */
     public RegisterAnswer correct(Payment right) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
@@ -187,7 +187,7 @@ public final class PaymentIntake {
         }
         boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
         if (!onlyAmountChanges) {
-            requireNothingSent(locked);
+            requireNothingPaid(locked.allBooks());
             requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
             requireNoOpenRefundByProviderId(locked);
         }
@@ -234,11 +234,11 @@ public final class PaymentIntake {
         }
     }
 
-    private static void requireNothingSent(LockedPayment locked) {
-        if (locked.allBooks().hasSentAnyRefund()) {
-            throw conflict(
-                    "a refund of this payment was sent, so only captured_minor can be corrected; register the right"
-                            + " payment under another payment_id");
+    private static void requireNothingPaid(PaymentBooks books) {
+        if (books.hasSendThatMayHavePaid()) {
+            throw conflict("a refund of this payment was sent, so only captured_minor can be corrected; if the provider"
+                    + " has refused it, repeat this correction when it has ended as failed; otherwise register the"
+                    + " right payment under another payment_id");
         }
     }
 
@@ -247,7 +247,8 @@ public final class PaymentIntake {
      * reported. The old provider id could be registered again without it, and be refunded twice. And an unsent refund of ours that is
      * recorded as paid by another system would lose that record, and be sent.
      *
-     * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those.
+     * <p>It also refuses another provider, account or currency while a refund is open, because the refund's row stores those. The same
+     * holds once the provider has taken a send, because a late report about that send must still fit the payment.
      */
     private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
         Set<ReportSource> onlyInOurRecords = Set.of(ReportSource.HISTORY, ReportSource.CALLER, ReportSource.OPERATOR);
@@ -264,6 +265,10 @@ public final class PaymentIntake {
                         .equals(right.providerRef().provider())
                 && wrong.providerRef().account().equals(right.providerRef().account())
                 && wrong.captured().currency().equals(right.captured().currency());
+        if (!onlyIdChanges && books.mayProviderHaveTakenAnySend()) {
+            throw conflict("the old provider has taken a refund in the old currency, so both stay; register the right"
+                    + " payment under another payment_id");
+        }
         if (!onlyIdChanges && books.balance().reserved() > 0) {
             throw conflict(
                     "the payment has an open refund at the old provider or in the old currency; cancel it, or have"

@@ -10,14 +10,17 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
+import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -39,6 +42,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -54,6 +58,9 @@ import org.slf4j.LoggerFactory;
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
+    private static final int MAX_REFUNDS_NAMED = 5;
+    private static final String ADVICE_AFTER_BALANCE_CHANGED =
+            "read the payment, and ask with a new key only if none of its refunds is this one";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -92,7 +99,8 @@ public final class RefundIntake {
     /**
      * Stores the refund, or returns what is stored under its key. An invalid request is not stored. A refund of a disputed payment is accepted and held.
      * A refusal for too little balance is stored as a failed refund that reserves nothing, unless the amount would fit without the deductions that await an
-     * approval or the provider's confirmation. Idempotent, also after a {@link CommitUnknownException}.
+     * approval or the provider's confirmation. So is a refusal for another balance than the seen one. A request for all that is left gets its
+     * amount from our records; {@link RefundRequests} asks the provider first. Idempotent, also after a {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
         return accept(request, null);
@@ -134,9 +142,10 @@ public final class RefundIntake {
         // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment
         // records the refusal for the check against double payments. That includes a caller's repeat of an operator's
         // unpaid request, which may yet be rejected.
+        // A request that has seen another balance leaves no such record, because it probably repeats a paid refund.
         if (operator == null
                 && (answer instanceof Conflict
-                        || answer instanceof Refused
+                        || (answer instanceof Refused refused && refused.code() != RefusalCode.BALANCE_CHANGED)
                         || repeatsUnpaidOperatorRequest(request, answer))) {
             recordFirstRefusalTime(request.key().caller().value(), request.paymentId());
         }
@@ -156,10 +165,13 @@ public final class RefundIntake {
     }
 
     /**
-     * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat or is
-     * refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
+     * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat, is for
+     * all that is left or is refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
      */
     public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
+        if (request.all()) {
+            return null;
+        }
         AcceptAnswer answer;
         try {
             answer = transactions.run(sql -> {
@@ -256,16 +268,16 @@ public final class RefundIntake {
                 : batchLineRefusal(refusal, payment, earlierMinor);
     }
 
-    /** What "all" of the payment means, in minor units. For example, 100.00 although an open dispute has taken 40.00, which a win returns. */
+    /** {@link AllThatIsLeft} of the payment, in minor units. The payment need not be registered yet, unless it is disputed. */
     public long mostThatIsAccepted(PaymentsRecord payment) {
-        long left = StoredPayment.of(payment).refundableMinor();
         return Disputes.isDisputed(payment)
-                ? left
-                        - payment.getExcessMinor()
-                        + transactions
-                                .read(sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment)))
-                                .outflowsMinor()
-                : left;
+                ? transactions.read(sql -> allThatIsLeft(sql, payment, PaymentTables.readBooks(sql, payment)))
+                : StoredPayment.of(payment).refundableMinor();
+    }
+
+    private static long allThatIsLeft(DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        return AllThatIsLeft.minor(
+                books, Disputes.isDisputed(payment), Disputes.openChargebacksMinor(sql, payment, books));
     }
 
     /** Whether refunding this much more of the payment would need an operator's approval. The payment need not be registered yet. */
@@ -385,15 +397,45 @@ public final class RefundIntake {
                         || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
     }
 
+    /** A request with its amount. {@code refusalOfAll}: why "all" has no amount; the request then has the captured one, for its record. */
+    private record Resolved(
+            ValidRefundRequest request, @Nullable RefusalCode refusalOfAll) {}
+
+    /** Works out the amount of a single request for all that is left. A batch's line has the amount that its preview has shown. */
+    private static Resolved resolveAll(LockedPayment payment, ValidRefundRequest request, @Nullable String operator) {
+        PaymentsRecord row = payment.row();
+        long captured = row.getCapturedMinor();
+        if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
+            long seen = Objects.requireNonNull(request.seenRefundableMinor());
+            return new Resolved(request.asAll(seen > 0 && seen < captured ? seen : captured), null);
+        }
+        PaymentBooks books = payment.books();
+        long left = allThatIsLeft(payment.sql, row, books);
+        long lostSend = left == 0 ? AllThatIsLeft.minorOfLostSend(books) : 0;
+        if (lostSend > 0 && mayRepeatRequestLostInFailover(payment, lostSend, operator, null)) {
+            return new Resolved(request.asAll(lostSend), null);
+        }
+        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
+            return new Resolved(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
+        }
+        return left == 0
+                ? new Resolved(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
+                : new Resolved(request.asAll(left), null);
+    }
+
     /**
      * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a refusal for the daily limit.
      */
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql,
             @Nullable LockedPayment locked,
-            ValidRefundRequest request,
+            ValidRefundRequest asked,
             @Nullable String operator,
             @Nullable BatchContext batch) {
+        Resolved resolved = asked.all() && batch == null && locked != null
+                ? resolveAll(locked, asked, operator)
+                : new Resolved(asked, null);
+        ValidRefundRequest request = resolved.request();
         ProviderContract contract =
                 locked == null ? null : contracts.apply(locked.row().getProvider());
         Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row(), contract);
@@ -406,14 +448,20 @@ public final class RefundIntake {
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
         }
-        RefusalCode refusal = balanceRefusal(
-                payment.row(),
-                request.amount().minor(),
-                () -> provisionalDeductions(sql, payment.row(), payment.books()));
-        boolean mayBeLost = refusal != null
-                && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch);
-        if (mayBeLost) {
-            refusal = null;
+        boolean hasSeenOtherBalance =
+                request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor());
+        RefusalCode refusal = resolved.refusalOfAll();
+        if (refusal == null) {
+            refusal = hasSeenOtherBalance
+                    ? RefusalCode.BALANCE_CHANGED
+                    : balanceRefusal(
+                            payment.row(),
+                            request.amount().minor(),
+                            () -> provisionalDeductions(sql, payment.row(), payment.books()));
+            if (refusal != null
+                    && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch)) {
+                refusal = null;
+            }
         }
         if (refusal == null
                 && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
@@ -423,7 +471,7 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row(), 0));
         }
         if (refusal != null && !refusal.isStoredAsFailedRefund()) {
-            return refuseWithoutStoring(sql, request, replayableRefusal(refusal));
+            return refuseWithoutStoring(sql, request, replayableRefusal(refusal, request.all()));
         }
         boolean isOfCancelledBatch = batch != null && batch.terms().isCancelled();
         Refused tooLarge = refusal != null || isOfCancelledBatch ? null : limits.refuseIfAloneOverLimit(request);
@@ -445,7 +493,8 @@ public final class RefundIntake {
             row.setFailureCode(refusal.word());
             row.setRequestedBy(operator);
             Transitions.insert(payment, row, TransitionCause.REFUSED);
-            return TransactionResult.commit(replayableRefusal(refusal));
+            return TransactionResult.commit(
+                    hasSeenOtherBalance ? refusalWithBalance(payment) : replayableRefusal(refusal, request.all()));
         }
         boolean needsApproval = operator != null
                 || needsApproval(
@@ -461,12 +510,15 @@ public final class RefundIntake {
             Holds.requireApproval(row, operator);
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (batch == null) {
+        } else if (batch == null && !hasSeenOtherBalance) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
             Holds.requestSendApproval(payment, row);
+        }
+        if (hasSeenOtherBalance) {
+            row = cancelUnlessPaid(sql, row);
         }
 
         // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
@@ -477,6 +529,39 @@ public final class RefundIntake {
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    /**
+     * After a failover, a request that has seen another balance may be one whose lost send has changed that balance. Its refund is never
+     * sent, but is looked up and then cancelled. Returns the changed row.
+     */
+    private static RefundJobsRecord cancelUnlessPaid(DSLContext sql, RefundJobsRecord row) {
+        LockedRefund refund = LockedRefund.lock(sql, row.getId());
+        if (!CancelRule.requestCancelIfSendMayBeLost(refund)) {
+            CancelRule.cancel(refund);
+        }
+        return refund.row();
+    }
+
+    /** The first answer to a request that has seen another balance. It names the true balance, and what has lowered it. */
+    private static Refused refusalWithBalance(LockedPayment payment) {
+        StoredPayment stored = StoredPayment.of(payment.row());
+        String currency = stored.payment().captured().currency();
+        List<String> refunds = payment.allBooks().refunds().stream()
+                .filter(refund -> !refund.refused())
+                .map(refund -> refund.operationKey() + " (" + new Money(refund.amountMinor(), currency) + ", "
+                        + refund.state().word() + ")")
+                .toList()
+                .reversed();
+        return new Refused(
+                RefusalCode.BALANCE_CHANGED,
+                "seen_refundable_minor: " + new Money(stored.refundableMinor(), currency)
+                        + " is refundable now; the newest refunds: "
+                        + (refunds.isEmpty()
+                                ? "none"
+                                : String.join(", ", refunds.subList(0, Math.min(refunds.size(), MAX_REFUNDS_NAMED))))
+                        + "; given back in other ways: " + new Money(stored.outsideMinor(), currency)
+                        + "; " + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
     private static void setBatchColumns(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
@@ -544,29 +629,46 @@ public final class RefundIntake {
         return stored == null ? null : answerForStoredKey(sql, stored, request);
     }
 
+    /**
+     * Whether the request repeats the refund that is stored under its key. After "all" has come to 70.00, both "all" and 70.00 do. But
+     * "all" does not repeat a request for 4.50, whose sender would take the payment for refunded.
+     */
+    public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
+        String hash = request.hash();
+        return hash.equals(stored.getRequestHash())
+                || hash.equals(Jobs.request(stored).hash());
+    }
+
     private static AcceptAnswer answerForStoredKey(
             DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
-        if (!stored.getRequestHash().equals(request.hash())) {
+        if (!isRepeatOf(stored, request)) {
             return new Conflict(stored.getRequestHash(), request.hash());
         }
         return stored.getRefused()
-                ? replayableRefusal(RefusalCode.of(stored.getFailureCode()))
+                ? replayableRefusal(RefusalCode.of(stored.getFailureCode()), PaymentTables.asksForAll(stored))
                 : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
     }
 
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    private static Refused replayableRefusal(RefusalCode code) {
+    private static Refused replayableRefusal(RefusalCode code, boolean isForAll) {
         String message = switch (code) {
             // Only version 0.1.0 has stored this refusal.
             case PAYMENT_DISPUTED ->
                 "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
                         + " a later refund needs a new key";
+            case BALANCE_CHANGED ->
+                "seen_refundable_minor: the payment had another balance when this refund was asked for; "
+                        + ADVICE_AFTER_BALANCE_CHANGED;
             case BALANCE_UNDECIDED ->
-                "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is"
+                (isForAll
+                                ? "all: what is left of the payment is not known yet, because another refund is open or is"
+                                : "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is")
                         + " reported and not confirmed; nothing was stored: ask again later with the same key";
             default ->
-                "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
-                        + " needs a new key";
+                isForAll
+                        ? "all: nothing was left of the payment when this refund was asked for"
+                        : "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
+                                + " needs a new key";
         };
         return new Refused(code, message);
     }

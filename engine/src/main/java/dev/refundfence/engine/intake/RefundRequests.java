@@ -30,17 +30,14 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         return switch (registrations.findOrRegister(
                 request.payment(), request.key().operationKey())) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
-                acceptForRegisteredPayment(withStoredPaymentId(stored, request), operator);
+                acceptForRegisteredPayment(
+                        request.withPaymentId(stored.payment().paymentId()), operator);
             case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
-                acceptForRegisteredPayment(withStoredPaymentId(stored, request), operator);
+                acceptForRegisteredPayment(
+                        request.withPaymentId(stored.payment().paymentId()), operator);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
                 intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
         };
-    }
-
-    private static ValidRefundRequest withStoredPaymentId(StoredPayment stored, ValidRefundRequest request) {
-        return new ValidRefundRequest(
-                request.key(), stored.payment().paymentId(), request.amount(), request.extras(), request.payment());
     }
 
     private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest request, @Nullable String operator) {
@@ -48,19 +45,30 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         if (accepted != null) {
             return accepted;
         }
-        // If the request exceeds what is refundable, the cause may be that more was captured after the payment was
-        // registered. A refusal would be final for this operation key, so first ask the provider for the captured
-        // amount.
         StoredPayment stored =
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
+        // Another balance than the seen one is refused for good even while the provider is down. Otherwise the
+        // request would be repeated until the first refund is cancelled, and then be paid.
         if (stored != null
-                && request.amount().minor() > stored.refundableMinor()
-                && registrations.mayHaveFurtherCapture(stored.payment())
-                && !intake.exists(request.key())
-                && registrations.refreshCapture(stored.payment()) instanceof RegisterAnswer.Refused refused
-                && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE) {
+                && askProviderIfNeeded(request, stored) instanceof RegisterAnswer.Refused refused
+                && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE
+                && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
             return intake.refuse(request, operator, new AcceptAnswer.Refused(refused.code(), refused.message()));
         }
         return intake.accept(request, operator);
+    }
+
+    /**
+     * Brings the payment up to date before a new key gets a final answer that depends on the balance. For example, 40.00 were registered,
+     * and 100.00 are captured by now. Returns null if the provider need not be asked.
+     */
+    private @Nullable RegisterAnswer askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
+        boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
+        boolean needsCapture = request.amount().minor() > stored.refundableMinor()
+                && registrations.mayHaveFurtherCapture(stored.payment());
+        if (!(needsBalance || needsCapture) || intake.exists(request.key())) {
+            return null;
+        }
+        return needsBalance ? registrations.refreshBalance(stored) : registrations.refreshCapture(stored.payment());
     }
 }

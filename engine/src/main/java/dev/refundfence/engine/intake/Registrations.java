@@ -327,6 +327,24 @@ public final class Registrations {
                 null));
     }
 
+    /**
+     * Stores what the provider has captured, refunded and lost in disputes by now, as far as the provider can be asked. Returns the refusal
+     * if it does not show the payment.
+     */
+    RegisterAnswer refreshBalance(StoredPayment stored) {
+        Payment payment = stored.payment();
+        RegisterAnswer answer =
+                mayHaveFurtherCapture(payment) ? refreshCapture(payment) : new RegisterAnswer.AlreadyRegistered(stored);
+        if (!(answer instanceof RegisterAnswer.AlreadyRegistered(StoredPayment current))
+                || !canLookUp(payment.providerRef().provider())) {
+            return answer;
+        }
+        return RegisterAnswer.catchingRefusal(() -> {
+            reader.storeWithDiscrepancies(fetchOrRefuse(current.payment(), List.of()));
+            return withCurrentBalance(answer, payment);
+        });
+    }
+
     private Payment resolvePayment(ValidPaymentRequest request) {
         return resolvePayment(request, findIfNeeded(request));
     }

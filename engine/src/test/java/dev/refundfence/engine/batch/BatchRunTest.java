@@ -46,9 +46,12 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,6 +141,26 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(CANCELLED, 30));
         assertThat(shop.reports.preview(shop.checked(ANN, tickets(40))).lines())
                 .contains(entry(LineVerdict.KNOWN, 22), entry(LineVerdict.READY, 18));
+    }
+
+    @Test
+    void a_line_for_all_and_a_single_request_agree_on_its_key_and_a_stale_request_under_another_is_refused() {
+        String payment = shop.store.payment();
+        shop.approved(List.of(line("rest", payment, null)));
+        shop.runAndSend();
+        var none = ValidRefundRequest.Extras.NONE;
+        var all =
+                new ValidRefundRequest(BatchFixture.key("rest"), payment, new Money(0, "EUR"), none, null, true, null);
+        var stale = new ValidRefundRequest(
+                BatchFixture.key("other"), payment, new Money(3_000, "EUR"), none, null, false, 10_000L);
+
+        assertThat(shop.store.acceptances.accept(all)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(shop.store.acceptances.accept(stale))
+                .hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_CHANGED);
+        assertThat(shop.lines(shop.checked(ANN, List.of(line("rest", payment, null), line("more", payment, null)))))
+                .extracting(LineResult::verdict)
+                .containsExactly(LineVerdict.KNOWN, LineVerdict.ALREADY_REFUNDED);
+        assertThat(shop.sends()).isOne();
     }
 
     @Test

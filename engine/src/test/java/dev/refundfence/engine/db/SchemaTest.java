@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.Fence;
@@ -193,6 +194,12 @@ class SchemaTest {
             old.asOwner("""
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
+            old.asOwner("UPDATE refund_jobs SET batch_id = 1, uploaded_at = created_at WHERE id IN (%d, %d)"
+                    .formatted(callers, operators));
+            old.asOwner("""
+                    INSERT INTO batch_lines (batch_id, line, file_line, cells, operation_key, fingerprint, request)
+                    SELECT 1, id, id, '[]', operation_key, '', CONCAT('{"amountMinor":', IF(id = %d, 'null', '100'), '}')
+                    FROM refund_jobs WHERE batch_id = 1""".formatted(callers));
             old.asOwner(
                     "ALTER TABLE batches DROP COLUMN unhandled_lines, DROP COLUMN check_retry_at, ADD COLUMN trial_until DATETIME(6)");
             old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
@@ -211,6 +218,8 @@ class SchemaTest {
             assertThat(old.rows.job(cancelled).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
             assertThat(old.rows.job(rejected).getWaitsFor()).isNull();
             assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
+            assertThat(PaymentTables.asksForAll(old.rows.job(callers))).isTrue();
+            assertThat(PaymentTables.asksForAll(old.rows.job(operators))).isFalse();
             List<String> waitingAt =
                     old.transactions.read(sql -> sql.fetch("SELECT waiting_at FROM batch_verdicts ORDER BY line")
                             .getValues(0, String.class));

@@ -2,9 +2,6 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.InMemoryBindingStore;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.Reviews;
@@ -12,10 +9,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReviewReason;
-import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,17 +23,7 @@ class CorrectionAfterFailoverTest extends PaymentWithAPast {
     @BeforeEach
     void registerWronglyAndFailOver() {
         registrations.register(payment(key("wrong"), euros(10_000)));
-        var watch = new FailoverMonitor(
-                store.transactions,
-                new InMemoryBindingStore(),
-                new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        store.acceptGaps();
-        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until")
-                .map(column -> column + " = " + column + " - INTERVAL 2 HOUR")
-                .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
+        failOverTwoHoursAgo();
     }
 
     private void correct() {

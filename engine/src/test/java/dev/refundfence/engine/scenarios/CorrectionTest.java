@@ -7,13 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +124,75 @@ class CorrectionTest extends PaymentWithAPast {
 
         registrations.correct(payment(wrongId, euros(10_000)));
         assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+    }
+
+    /** The provider takes 30.00 for the wrong id, and then fails that refund. */
+    private DashboardProvider.Refund refusedLater() {
+        registrations.register(payment(wrongId, euros(10_000)));
+        long job = accepted("refused", 3_000);
+        String providerKey = store.rows.job(job).getProviderKey();
+        duringSend = () -> provider.make(providerKey, 3_000).status = ReportedRefund.Status.PENDING;
+        books.turn(job);
+        duringSend = () -> {};
+        assertRefusedWhole(() -> correct(10_000), PAYMENT_CONFLICT, "was sent");
+        DashboardProvider.Refund refund = provider.withKey(providerKey);
+        refund.status = ReportedRefund.Status.FAILED;
+        reportForWrongId(refund);
+        assertThat(work(job)).isEqualTo("failed");
+        return refund;
+    }
+
+    private void reportForWrongId(DashboardProvider.Refund refund) {
+        var reported =
+                new ReportedRefund(refund.id, List.of(wrongId), euros(refund.minor), refund.status, refund.madeBy);
+        books.inbox.store(
+                new Origin(StoreFixture.LEDGER, id, ReportSource.EVENT, Origin.Grade.PROOF, true),
+                new ProviderEvent(
+                        refund.id + refund.status,
+                        new ProviderEvent.RefundRef(refund.key, refund.id),
+                        send -> reported.outcome(),
+                        new Reply(refund.status.name(), euros(refund.minor), "{}"),
+                        reported));
+    }
+
+    @Test
+    void the_id_can_change_when_the_provider_has_refused_every_send_but_the_currency_cannot() {
+        refusedLater();
+
+        assertRefusedWhole(
+                () -> registrations.correct(payment(id, new Money(10_000, "USD"))), PAYMENT_CONFLICT, "old currency");
+        assertThat(correct(10_000)).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(work(accepted("again", 3_000))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(0L, 3_000L);
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void a_late_payout_under_the_old_id_opens_a_case_and_stops_the_replacement() {
+        DashboardProvider.Refund refused = refusedLater();
+        correct(10_000);
+        long again = accepted("again", 3_000);
+
+        reportForWrongId(new DashboardProvider.Refund(refused.id + "-late", refused.key, 3_000));
+
+        assertThat(books.cases()).containsExactly("succeeded_after_failed");
+        assertThat(work(again)).isEqualTo("manual_review");
+        assertThat(sentTo).containsExactly(wrongId);
+    }
+
+    @Test
+    void a_late_success_of_the_failed_refund_itself_stops_the_replacement() {
+        isReadable = false;
+        DashboardProvider.Refund refused = refusedLater();
+        correct(10_000);
+        long again = accepted("again", 3_000);
+
+        refused.status = ReportedRefund.Status.SUCCEEDED;
+        refused.madeBy = Instant.now().plusSeconds(3_600);
+        reportForWrongId(refused);
+
+        assertThat(work(again)).isNotEqualTo("succeeded");
+        assertThat(sentTo).containsExactly(wrongId);
     }
 
     @Test

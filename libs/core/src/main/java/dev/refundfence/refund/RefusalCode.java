@@ -3,7 +3,7 @@ package dev.refundfence.refund;
 import dev.refundfence.core.LowerCaseEnum;
 import java.util.Locale;
 
-/** Why a request for a refund, or the registration of a payment, is refused. Only one refusal is {@linkplain #isStoredAsFailedRefund stored}. */
+/** Why a request for a refund, or the registration of a payment, is refused. Only two refusals are {@linkplain #isStoredAsFailedRefund stored}. */
 public enum RefusalCode implements LowerCaseEnum {
     /** The caller's name or the operation key is malformed. */
     IDEMPOTENCY_KEY_INVALID,
@@ -33,9 +33,14 @@ public enum RefusalCode implements LowerCaseEnum {
     AMOUNT_INVALID,
     /** The payment was disputed. Only the repeat of a request that version 0.1.0 has refused gets this code. */
     PAYMENT_DISPUTED,
+    /** The payment's refundable balance is not the one that the request says its sender has seen. */
+    BALANCE_CHANGED,
     /** The amount is more than is left to refund of the payment. */
     EXCEEDS_REFUNDABLE,
-    /** The amount exceeds what is left of the payment only because of another refund that awaits approval or is not yet confirmed. */
+    /**
+     * The amount exceeds what is left of the payment only because of another refund that awaits approval or is not yet confirmed. Or the
+     * request is for all that is left, and another refund may still fail.
+     */
     BALANCE_UNDECIDED,
     /** The amount is more than the caller may still refund today (UTC) in this currency. */
     DAILY_LIMIT_EXCEEDED;
@@ -47,6 +52,6 @@ public enum RefusalCode implements LowerCaseEnum {
 
     /** Whether the refusal is stored as a failed refund, so that a repeat is refused even if the payment changes. */
     public boolean isStoredAsFailedRefund() {
-        return this == EXCEEDS_REFUNDABLE;
+        return this == EXCEEDS_REFUNDABLE || this == BALANCE_CHANGED;
     }
 }

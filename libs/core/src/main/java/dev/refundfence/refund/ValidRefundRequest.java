@@ -12,18 +12,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the caller and its idempotency key (operation key) for this refund
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
+ * @param amount with {@code all}, zero until the amount is worked out
  * @param extras fields that a repeated request may change without a conflict; the first request's values are kept
  * @param payment a payment to register before the refund is stored; null if it is registered already. After registering it, {@code
  *     paymentId} is the id under which the payment is stored
+ * @param all whether the request is for all that is left of the payment
+ * @param seenRefundableMinor the refundable balance that the sender believes the payment to have, in minor units; null if it names none
  */
 public record ValidRefundRequest(
         RefundKey key,
         String paymentId,
         Money amount,
         Extras extras,
-        @Nullable ValidPaymentRequest payment) {
+        @Nullable ValidPaymentRequest payment,
+        boolean all,
+        @Nullable Long seenRefundableMinor) {
 
-    /** For a payment that is registered already. */
+    /** For a stated amount, whatever the balance is. */
+    public ValidRefundRequest(
+            RefundKey key, String paymentId, Money amount, Extras extras, @Nullable ValidPaymentRequest payment) {
+        this(key, paymentId, amount, extras, payment, false, null);
+    }
+
+    /** The same for a payment that is registered already. */
     public ValidRefundRequest(RefundKey key, String paymentId, Money amount, Extras extras) {
         this(key, paymentId, amount, extras, null);
     }
@@ -44,13 +55,37 @@ public record ValidRefundRequest(
         }
     }
 
+    public ValidRefundRequest withPaymentId(String storedId) {
+        return new ValidRefundRequest(key, storedId, amount, extras, payment, all, seenRefundableMinor);
+    }
+
+    /** A request for all that is left, which comes to this many minor units. */
+    public ValidRefundRequest asAll(long minor) {
+        return new ValidRefundRequest(
+                key, paymentId, new Money(minor, amount.currency()), extras, payment, true, seenRefundableMinor);
+    }
+
+    /** Whether the request names another balance than this one, in minor units. */
+    public boolean hasSeenOtherBalanceThan(long refundableMinor) {
+        return seenRefundableMinor != null && seenRefundableMinor != refundableMinor;
+    }
+
     /**
-     * The SHA-256 of payment, amount and currency, in lower-case hex. The same key with the same hash is a repeat; with another
-     * hash it is a conflict.
+     * The SHA-256 of payment, amount and currency, in lower-case hex. The same key with the same hash is a repeat. A request for all that
+     * is left has the word "all" as its amount. The seen balance is left out, because the request itself changes the balance.
      */
     public String hash() {
+        return all ? hashOfAll(paymentId, amount.currency()) : hash(paymentId, "" + amount.minor(), amount.currency());
+    }
+
+    /** The {@link #hash} of a request for all that is left of this payment. */
+    public static String hashOfAll(String paymentId, String currency) {
+        return hash(paymentId, "all", currency);
+    }
+
+    private static String hash(String paymentId, String amount, String currency) {
         // No field can contain a NUL, so different requests give different text.
-        String fields = paymentId + '\0' + amount.minor() + '\0' + amount.currency();
+        String fields = paymentId + '\0' + amount + '\0' + currency;
         return Sha256.hex(fields.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -58,7 +58,9 @@ final class CallerRequests {
                 refund.paymentId(),
                 refund.amount(),
                 new ValidRefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
-                refund.payment() == null ? null : toPaymentRequest(refund.payment()));
+                refund.payment() == null ? null : toPaymentRequest(refund.payment()),
+                refund.all(),
+                refund.seenRefundableMinor());
         AcceptResult result = send.apply(signer.signAndEncrypt(RefundRequestValidator.toWireForm(request)), request);
         return switch (result.answer()) {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
  * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
  * @param paymentId the caller's own id of the payment
- * @param amountMinor integer minor units, more than zero
+ * @param amountMinor integer minor units, more than zero; zero with {@code all}
  * @param currency upper-case ISO 4217 code, the payment's
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
  * @param encryptedText reason and metadata, encrypted so that Temporal's history does not show them; {@link TemporalRefundClient} sets it;
  *     null if there are none
+ * @param all true to ask for all that is left of the payment; null means false
+ * @param seenRefundableMinor the refundable balance that the caller believes the payment to have, in minor units. A new key with another
+ *     balance is refused. Null for no such condition
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -36,7 +39,9 @@ public record RefundRequest(
         boolean bulk,
         @Nullable PaymentRequest payment,
         @Nullable String signature,
-        @Nullable String encryptedText) {
+        @Nullable String encryptedText,
+        @Nullable Boolean all,
+        @Nullable Long seenRefundableMinor) {
 
     /** Creates an unsigned request for a single refund of a registered payment. */
     public RefundRequest(
@@ -47,7 +52,20 @@ public record RefundRequest(
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata) {
-        this(caller, operationKey, paymentId, amountMinor, currency, reason, metadata, false, null, null, null);
+        this(
+                caller,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                false,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 
     /** A copy with this signature, or an unsigned copy if {@code signature} is null. */
@@ -63,7 +81,9 @@ public record RefundRequest(
                 bulk,
                 payment,
                 signature,
-                encryptedText);
+                encryptedText,
+                all,
+                seenRefundableMinor);
     }
 
     RefundRequest withReasonAndMetadata(
@@ -79,7 +99,13 @@ public record RefundRequest(
                 bulk,
                 payment,
                 signature,
-                encryptedText);
+                encryptedText,
+                all,
+                seenRefundableMinor);
+    }
+
+    boolean asksForAll() {
+        return Boolean.TRUE.equals(all);
     }
 
     boolean hasReasonOrMetadata() {

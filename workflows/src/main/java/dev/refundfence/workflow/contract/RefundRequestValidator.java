@@ -68,7 +68,10 @@ public final class RefundRequestValidator {
                 extras.bulk(),
                 request.payment() == null ? null : PaymentRequestValidator.toWireForm(request.payment()),
                 null,
-                null);
+                null,
+                // Null instead of false keeps the signature that older workers expect.
+                request.all() ? true : null,
+                request.seenRefundableMinor());
     }
 
     /** The key of a request without payment, amount and currency; null for any other request, and for a malformed key. */
@@ -89,7 +92,7 @@ public final class RefundRequestValidator {
     /** {@code 12.50 EUR of pay-1001}, or the key if the request has nothing else. Quotes no malformed field, which may hold any text. */
     public static String describe(RefundRequest request) {
         return parse(request) instanceof Parsed parsed
-                ? parsed.request().amount() + " of " + request.paymentId()
+                ? (request.asksForAll() ? "all that is left" : parsed.request().amount()) + " of " + request.paymentId()
                 : Objects.toString(keyIfKeyOnly(request), "a malformed request");
     }
 
@@ -100,7 +103,9 @@ public final class RefundRequestValidator {
                 new Money(request.amountMinor(), request.currency()),
                 new Extras(
                         request.reason(), request.metadata() == null ? Map.of() : request.metadata(), request.bulk()),
-                payment);
+                payment,
+                request.asksForAll(),
+                request.seenRefundableMinor());
     }
 
     private static RefundKey key(RefundRequest request) {
@@ -126,6 +131,13 @@ public final class RefundRequestValidator {
         }
         if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
             return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
+        }
+        if (request.asksForAll() && request.amountMinor() != 0) {
+            return bodyInvalid("all: give either this or amount_minor, not both");
+        }
+        Long seen = request.seenRefundableMinor();
+        if (seen != null && (seen < 0 || seen > Money.MAX_MINOR)) {
+            return bodyInvalid("seen_refundable_minor must be from 0 to " + Money.MAX_MINOR);
         }
         String reason = request.reason();
         if (reason != null && reason.length() > MAX_REASON_LENGTH) {

@@ -153,6 +153,8 @@ class RefundDataConverterTest {
                                 true,
                                 null,
                                 null,
+                                null,
+                                null,
                                 null),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
                         new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", 0, "signature"),

@@ -31,7 +31,19 @@ class RequestSignerTest {
     private static final PaymentRequest PAYMENT =
             new PaymentRequest("shop", "p-1", "stripe", "acct", "pi_1", 9_000L, "EUR", List.of(FULL), null);
     private static final RefundRequest REFUND = new RefundRequest(
-            "shop", "r-1", "p-1", 1500, "EUR", "退款\n\"\037", Map.of("b", "", "a", "1"), true, PAYMENT, null, null);
+            "shop",
+            "r-1",
+            "p-1",
+            1500,
+            "EUR",
+            "退款\n\"\037",
+            Map.of("b", "", "a", "1"),
+            true,
+            PAYMENT,
+            null,
+            null,
+            null,
+            null);
     private static final StatusRequest STATUS = new StatusRequest("shop", "r-1", "n", 1_000, null);
 
     @Test
@@ -93,6 +105,7 @@ class RequestSignerTest {
             }
             for (int i = 0; i < fields.length; i++) {
                 Object field = values[i] == null && types[i] == Boolean.class ? Boolean.FALSE : values[i];
+                field = field == null && types[i] == Long.class ? Long.valueOf(0) : field;
                 for (var change : changesOf(field).entrySet()) {
                     Object[] changed = values.clone();
                     changed[i] = change.getValue();

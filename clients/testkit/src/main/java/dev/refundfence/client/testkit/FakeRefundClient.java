@@ -44,6 +44,7 @@ public final class FakeRefundClient implements RefundClient {
     private final Map<String, Payment> payments = new HashMap<>();
     private final Map<String, Money> capturedAtProvider = new HashMap<>();
     private final Set<String> keysPaidByOtherSystems = new HashSet<>();
+    private final Set<String> keysOfRequestsForAll = new HashSet<>();
     private final Set<String> disputedPaymentIds = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
@@ -59,7 +60,10 @@ public final class FakeRefundClient implements RefundClient {
         capturedAtProvider.put(providerPaymentId, total);
     }
 
-    /** While the provider is down, a payment cannot be registered if it has no amount or lists refunds made by other systems. */
+    /**
+     * While the provider is down, a payment cannot be registered if it has no amount or lists refunds made by other systems, and a request
+     * for all that is left is deferred.
+     */
     public synchronized void setProviderDown(boolean isDown) {
         providerDown = isDown;
     }
@@ -284,7 +288,15 @@ public final class FakeRefundClient implements RefundClient {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
         return acceptUnlessKeyIsUsed(new NewRefund(
-                request.key(), id, request.amount(), request.reason(), request.metadata(), request.bulk(), null));
+                request.key(),
+                id,
+                request.amount(),
+                request.reason(),
+                request.metadata(),
+                request.bulk(),
+                null,
+                request.all(),
+                request.seenRefundableMinor()));
     }
 
     /** The fake provider cannot be asked for its refunds, as Adyen cannot. */
@@ -298,7 +310,11 @@ public final class FakeRefundClient implements RefundClient {
     private boolean isRepeat(NewRefund request, String paymentId) {
         Refund stored = refunds.get(request.key());
         return stored != null
-                && stored.request().hasSamePaymentAndAmount(new NewRefund(request.key(), paymentId, request.amount()));
+                && stored.request().paymentId().equals(paymentId)
+                && stored.request().amount().currency().equals(request.amount().currency())
+                && (request.all()
+                        ? keysOfRequestsForAll.contains(request.key())
+                        : stored.request().amount().equals(request.amount()));
     }
 
     private Acceptance acceptUnlessKeyIsUsed(NewRefund request) {
@@ -306,7 +322,7 @@ public final class FakeRefundClient implements RefundClient {
         if (stored == null) {
             return acceptOrRefuseNew(request);
         }
-        return stored.request().hasSamePaymentAndAmount(request)
+        return isRepeat(request, request.paymentId())
                 ? storedRefusals.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
                 : new Acceptance.Conflict("the key already names " + stored.request());
     }
@@ -325,14 +341,49 @@ public final class FakeRefundClient implements RefundClient {
         Money captured = larger(
                 payment.captured(),
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
-        if (request.amount().minor()
-                > captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId())) {
-            return storeRefusal(request, "exceeds_refundable", "amount_minor: more than is left of the payment");
+        long left = Math.max(
+                0, captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId()));
+        Long seen = request.seenRefundableMinor();
+        if (seen != null && seen != left) {
+            long meant = seen > 0 && seen < captured.minor() ? seen : captured.minor();
+            return storeRefusal(
+                    withAmount(request, meant),
+                    "balance_changed",
+                    "seen_refundable_minor: " + new Money(left, captured.currency()) + " is refundable now");
         }
-        Refund ready = new Refund(request, State.READY, null, null, null, null);
+        if (request.all() && providerDown) {
+            return Acceptance.fromErrorCode("provider_unavailable", "the fake provider is down");
+        }
+        if (request.all() && hasOpenRefund(request.paymentId())) {
+            return Acceptance.fromErrorCode("balance_undecided", "all: another refund of the payment is open");
+        }
+        if (left == 0 || request.amount().minor() > left) {
+            return storeRefusal(
+                    withAmount(request, captured.minor()),
+                    "exceeds_refundable",
+                    "amount_minor: more than is left of the payment");
+        }
+        Refund ready = new Refund(withAmount(request, left), State.READY, null, null, null, null);
         refunds.put(request.key(), ready);
         sendIfReady(ready);
         return new Acceptance.Accepted();
+    }
+
+    /** The request as it is stored: with a stated amount, and without a seen balance. Remembers a request for all that is left. */
+    private NewRefund withAmount(NewRefund request, long minorOfAll) {
+        Money amount = request.amount();
+        if (request.all()) {
+            keysOfRequestsForAll.add(request.key());
+            amount = new Money(minorOfAll, amount.currency());
+        }
+        return new NewRefund(
+                request.key(), request.paymentId(), amount, request.reason(), request.metadata(), request.bulk(), null);
+    }
+
+    private boolean hasOpenRefund(String paymentId) {
+        return refunds.values().stream()
+                .anyMatch(refund -> refund.request().paymentId().equals(paymentId)
+                        && !refund.state().isClosed());
     }
 
     private Acceptance storeRefusal(NewRefund request, String code, String message) {

@@ -6,6 +6,7 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,12 +37,15 @@ public final class PaymentBooks {
      *
      * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has
      *     approved it
+     * @param asksForAll whether it was requested as all that is left of the payment
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether we have begun to send it to the provider
      * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
      * @param wasSentWithoutKey whether it was sent to a provider that takes no idempotency keys
      * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
      * @param refused whether it was refused at acceptance, so that it was never owed
+     * @param hasSeenOtherBalance whether it was refused because its sender had seen another balance. It is then probably the repeat of a
+     *     refund that is paid, and its sender is sent to look at the payment, so nobody is expected to pay it in another way
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
      * @param paidAnotherWay whether operators have closed it because the customer got the money in another way, such as a bank transfer
      * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
@@ -63,7 +67,9 @@ public final class PaymentBooks {
             boolean endedUnpaid,
             boolean paidAnotherWay,
             @Nullable Booking booking,
-            @Nullable InBatch batch) {
+            @Nullable InBatch batch,
+            boolean asksForAll,
+            boolean hasSeenOtherBalance) {
         /** When the refund was requested. For a batch's line that is the upload of the file. */
         public Instant requestedAt() {
             return batch == null ? acceptedAt : batch.uploadedAt();
@@ -114,7 +120,28 @@ public final class PaymentBooks {
          * an operator's request that was refused or cancelled.
          */
         boolean mayBeReplacedByNewRequest() {
-            return (endedUnpaid || refused) && !(byOperator && (refused || state == RefundState.CANCELLED));
+            return (endedUnpaid || isRefusedButMayBeOwed())
+                    && !(byOperator && (refused || state == RefundState.CANCELLED));
+        }
+
+        boolean isRefusedButMayBeOwed() {
+            return refused && !hasSeenOtherBalance;
+        }
+
+        /**
+         * Whether it has ended, and the provider has refused every send: in its reply, or later by failing the refund that it had taken.
+         *
+         * @param own all of this refund's outflows, the reversed ones too
+         */
+        boolean hasEndedRefusedByProvider(List<Outflow> own) {
+            boolean haveAllFailed = own.stream()
+                    .allMatch(outflow -> !outflow.lowersBalance()
+                            && outflow.status().proven() == ReportedRefund.Status.FAILED
+                            && !outflow.isReversedButContradicted());
+            return (state == RefundState.FAILED || state == RefundState.CANCELLED)
+                    && !paidAnotherWay
+                    && haveAllFailed
+                    && (noSendExecuted || (!own.isEmpty() && lastUnansweredAt == null));
         }
     }
 
@@ -307,7 +334,7 @@ public final class PaymentBooks {
         return Stream.concat(
                         Stream.ofNullable(firstRefusedAt),
                         refunds.values().stream()
-                                .filter(other -> other.mayBeReplacedByNewRequest() || other.refused())
+                                .filter(other -> other.mayBeReplacedByNewRequest() || other.isRefusedButMayBeOwed())
                                 .map(Refund::acceptedAt))
                 .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
     }
@@ -452,9 +479,31 @@ public final class PaymentBooks {
         return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
     }
 
-    /** Whether we have begun to send any refund of the payment. Needs all refunds loaded. */
-    public boolean hasSentAnyRefund() {
-        return refunds.values().stream().anyMatch(refund -> refund.sent() && !isDeclaredEarlierRefund(refund));
+    /**
+     * Whether we have begun a send that is open, has paid, or may have. False if the provider has refused all sends, their refunds have
+     * ended, and no report contradicts that. Needs all refunds loaded.
+     */
+    public boolean hasSendThatMayHavePaid() {
+        return sentRefunds()
+                .anyMatch(refund -> readState != ReadState.NOT_NEEDED
+                        || !refund.hasEndedRefusedByProvider(outflows.stream()
+                                .filter(outflow -> Objects.equals(outflow.paysRefundId(), refund.id()))
+                                .toList()));
+    }
+
+    /** Whether the provider may have taken any of our sends, even if it has failed that refund since. Needs all refunds loaded. */
+    public boolean mayProviderHaveTakenAnySend() {
+        return sentRefunds().anyMatch(refund -> !refund.noSendExecuted());
+    }
+
+    /** Whether the outflow belongs to a refund that we have sent. */
+    public boolean isOfSentRefund(Outflow outflow) {
+        Refund refund = refunds.get(outflow.paysRefundId());
+        return refund != null && refund.sent();
+    }
+
+    private Stream<Refund> sentRefunds() {
+        return refunds.values().stream().filter(refund -> refund.sent() && !isDeclaredEarlierRefund(refund));
     }
 
     private boolean isDeclaredEarlierRefund(Refund refund) {
@@ -472,7 +521,7 @@ public final class PaymentBooks {
     /** Whether a request was refused or ended unpaid, or any outflow, even a reversed one, belongs to no refund. */
     public boolean hasUnpaidRequestOrOutsideOutflow() {
         return firstRefusedAt != null
-                || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.refused())
+                || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.isRefusedButMayBeOwed())
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 

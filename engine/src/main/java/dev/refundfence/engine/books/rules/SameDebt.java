@@ -26,7 +26,10 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
 
     /** How strongly the records connect other money with this refund's debt, the weakest first. */
     public enum Verdict {
-        /** The caller or two operators have said that these are two debts, or the other money has not left. */
+        /**
+         * The caller or two operators have said that these are two debts, the refund is for all that the other money has left over, or the
+         * other money has not left.
+         */
         NO,
         /**
          * Nothing connects the two, and nothing separates them. A send goes on. Before a bank transfer, which no provider checks,
@@ -54,7 +57,7 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
     private Verdict verdictOn(Outflow outflow) {
         boolean isOtherMoney = outflow.isDismissedButShownPaid()
                 || (outflow.isConfirmed() && !outflow.isHistory() && !books.isSoleExpectedPayoutOfItsRefund(outflow));
-        if (!isOtherMoney || isOwedInAdditionTo(outflow)) {
+        if (!isOtherMoney || isOwedInAdditionTo(outflow) || hasSubtracted(List.of(outflow))) {
             return Verdict.NO;
         }
         // A dismissed outflow of this very refund may have been paid after all. But a resend keeps the idempotency key,
@@ -66,7 +69,9 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
     }
 
     private Verdict verdictOn(Refund other) {
-        if (other.id() == refund.id() || isOwedInAdditionTo(other)) {
+        if (other.id() == refund.id()
+                || isOwedInAdditionTo(other)
+                || (other.isReportedToCallerAsPaid() && hasSubtracted(books.unreversedOutflowsOf(other)))) {
             return Verdict.NO;
         }
         if (!refund.isOfSameBatchAs(other) && mayFailoverHideRepeatOf(other)) {
@@ -79,6 +84,10 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
             return Verdict.NO;
         }
         return !refund.isOfSameBatchAs(other) && mayBeUnknownToRequester(other) ? Verdict.LIKELY : Verdict.POSSIBLE;
+    }
+
+    private boolean hasSubtracted(List<Outflow> outflows) {
+        return !outflows.isEmpty() && AllThatIsLeft.subtractedBy(refund, books).containsAll(outflows);
     }
 
     private boolean isConnectedWith(Outflow outflow) {
@@ -281,7 +290,8 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
 
     /** The same question once both are paid: this refund by our {@code send}, and {@code payout} in another way. */
     boolean mayHaveBeenPaidTwiceBy(Payout payout, Payout send) {
-        return !predatesRefundRequest(payout)
+        return !hasSubtracted(List.of(payout.outflow()))
+                && !predatesRefundRequest(payout)
                 && !(wasMadeAfterSendSucceeded(payout, send) && looksDeliberate(payout, send));
     }
 

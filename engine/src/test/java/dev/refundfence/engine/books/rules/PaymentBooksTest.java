@@ -105,7 +105,9 @@ class PaymentBooksTest {
                 false,
                 false,
                 booking,
-                null);
+                null,
+                false,
+                false);
         var ours = new Outflow(
                 1, OutflowKind.REFUND, "ours", 7L, false, thirty, paid, ReportSource.SEND, false, null, asked, asked);
         var theirs = new Outflow(
@@ -155,7 +157,9 @@ class PaymentBooksTest {
                 false,
                 false,
                 booking,
-                null);
+                null,
+                false,
+                false);
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,

@@ -104,7 +104,9 @@ class SuspectsAfterFailoverTest {
                 endedUnpaid,
                 false,
                 null,
-                batch);
+                batch,
+                false,
+                false);
     }
 
     /** The suspects of the last of these refunds. */

@@ -46,7 +46,9 @@ public final class ClaimFacts {
                 false,
                 false,
                 null,
-                null);
+                null,
+                false,
+                false);
     }
 
     /** What stops a first send at a provider without keys that shows this total, while our records have {@code bookedMinor}. */

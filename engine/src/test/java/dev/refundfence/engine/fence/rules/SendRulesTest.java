@@ -107,7 +107,9 @@ class SendRulesTest {
                 false,
                 false,
                 null,
-                null);
+                null,
+                false,
+                false);
         RefundFacts sentBefore = facts(List.of("old key"), PaymentRead.NOT_READ, Set.of())
                 .refund()
                 .history();
@@ -216,7 +218,7 @@ class SendRulesTest {
                         ClaimFacts.unsent(REFUND, 30, ACCEPTED),
                         new PaymentBooks.Refund(
                                 OTHER, "other", 30, BEFORE, null, other, false, true, false, false, null, false, unpaid,
-                                false, null, null)),
+                                false, null, null, false, false)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))

@@ -1,0 +1,120 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
+import static dev.refundfence.refund.RefusalCode.BALANCE_UNDECIDED;
+import static dev.refundfence.refund.RefusalCode.EXCEEDS_REFUNDABLE;
+import static dev.refundfence.refund.RefusalCode.PROVIDER_UNAVAILABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.refund.AcceptAnswer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A request for all that is left gives the customer the whole payment back, no more and no less. */
+@Tag("service")
+class AllThatIsLeftTest extends PaymentWithAPast {
+
+    @Test
+    void all_includes_a_second_capture_and_its_repeat_is_answered_without_the_provider() {
+        registrations.register(payment(id, euros(4_000)));
+        isDown = true;
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", PROVIDER_UNAVAILABLE);
+        isDown = false;
+
+        work(job(askForAll("all", null)));
+
+        isDown = true;
+        assertThat(askForAll("all", 10_000L)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(ask("all", 10_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(ask("all", 4_000)).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(paid()).containsExactly(10_000L);
+    }
+
+    @Test
+    void all_is_no_repeat_of_a_part() {
+        register();
+        work(accepted("part", 450));
+
+        assertThat(askForAll("part", null)).isInstanceOf(AcceptAnswer.Conflict.class);
+    }
+
+    @Test
+    void all_waits_for_an_open_refund_under_the_same_key() {
+        register();
+        long part = accepted("part", 450);
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
+
+        work(part);
+        work(job(askForAll("all", null)));
+
+        assertThat(paid()).containsExactly(450L, 9_550L);
+    }
+
+    @Test
+    void all_waits_for_a_dashboard_refund_that_may_still_fail() {
+        register();
+        DashboardProvider.Refund byHand = provider.make(null, 3_000);
+        byHand.status = Status.PENDING;
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
+        books.lookUpDue();
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", BALANCE_UNDECIDED);
+
+        byHand.status = Status.FAILED;
+        webhook(byHand);
+        books.lookUpDue();
+
+        assertThat(work(job(askForAll("all", null)))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(0L, 10_000L);
+    }
+
+    @Test
+    void subtracted_money_of_the_same_amount_costs_no_review_and_no_case() {
+        register();
+        ask("too-much", 10_001);
+        provider.make(null, 5_000);
+
+        assertThat(work(job(askForAll("all", null)))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(5_000L, 5_000L);
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void an_operators_subtracted_refund_of_the_same_amount_costs_no_review() {
+        register();
+        work(books.askAsOperator(5_000));
+
+        assertThat(work(job(askForAll("all", null)))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void money_that_leaves_after_the_request_stops_it_although_a_further_capture_covers_both() {
+        captured = 4_000;
+        registrations.register(payment(id, euros(4_000)));
+        long all = job(askForAll("all", null));
+        captured = 8_000;
+        registrations.register(payment(id, euros(8_000)));
+        webhook(provider.make(null, 4_000));
+
+        assertThat(work(all)).isEqualTo("manual_review");
+        assertThat(sentTo).isEmpty();
+    }
+
+    @Test
+    void a_second_request_for_all_stays_refused_when_the_first_comes_back() {
+        register();
+        long first = job(askForAll("first", 10_000L));
+        assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
+        work(first);
+        assertThat(askForAll("third", null)).hasFieldOrPropertyWithValue("code", EXCEEDS_REFUNDABLE);
+
+        provider.refunds.getFirst().status = Status.FAILED;
+        webhook(provider.refunds.getFirst());
+        books.lookUpDue();
+
+        assertThat(books.balance().refundableMinor()).isEqualTo(10_000);
+        assertThat(askForAll("second", 10_000L)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
+        assertThat(askForAll("third", null)).hasFieldOrPropertyWithValue("code", EXCEEDS_REFUNDABLE);
+    }
+}

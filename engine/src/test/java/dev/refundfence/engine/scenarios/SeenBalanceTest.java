@@ -1,0 +1,70 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A request that says which balance its sender has seen is paid only from that balance. */
+@Tag("service")
+class SeenBalanceTest extends PaymentWithAPast {
+
+    @Test
+    void a_second_click_under_a_new_key_is_refused_with_the_true_balance_and_the_first_click_is_still_a_repeat() {
+        register();
+        work(job(askHavingSeen("first", 3_000, 10_000)));
+
+        var second = (AcceptAnswer.Refused) askHavingSeen("second", 3_000, 10_000);
+
+        assertThat(second.code()).isEqualTo(BALANCE_CHANGED);
+        assertThat(second.message()).contains("70.00 EUR is refundable", key("first") + " (30.00 EUR, succeeded)");
+        assertThat(askHavingSeen("first", 3_000, 10_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(paid()).containsExactly(3_000L);
+    }
+
+    @Test
+    void the_refusal_stays_when_the_balance_is_back_even_if_the_provider_was_down() {
+        register();
+        long first = job(askHavingSeen("first", 3_000, 10_000));
+        isDown = true;
+        askHavingSeen("second", 3_000, 10_000);
+        isDown = false;
+
+        assertThat(new Cancellations(store.transactions).cancel(store.rows.key(first)))
+                .isInstanceOf(CancelAnswer.Cancelled.class);
+
+        assertThat(askHavingSeen("second", 3_000, 10_000)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
+    }
+
+    @Test
+    void the_refusal_is_no_debt_so_later_goodwill_costs_no_review() {
+        register();
+        work(job(askHavingSeen("first", 3_000, 10_000)));
+        askHavingSeen("second", 3_000, 10_000);
+        askHavingSeen("second", 3_000, 10_000);
+        PaymentBooks stored =
+                store.transactions.read(sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, SHOP.value(), id)));
+        assertThat(stored.hasUnpaidRequest()).isFalse();
+        assertThat(stored.hasUnpaidRequestOrOutsideOutflow()).isFalse();
+        webhook(provider.make(null, 500));
+        books.lookUpDue();
+
+        assertThat(work(job(askHavingSeen("third", 2_000, 6_500)))).isEqualTo("succeeded");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void the_provider_is_asked_before_a_sender_that_knows_more_is_refused() {
+        registrations.register(payment(id, euros(4_000)));
+        provider.make(null, 500);
+
+        assertThat(work(job(askHavingSeen("first", 3_000, 9_500)))).isEqualTo("succeeded");
+    }
+}
