@@ -208,8 +208,8 @@ public final class Outflows {
         }
         // Our records cover the provider's total, but a refund may have come back: the total is then lower than ours,
         // or a new refund has made up the difference. Only the provider's list of refunds can tell.
-        if (unexplained != null && unexplained.minor() == 0) {
-            PaymentReads.requestAndStopSends(locked);
+        if (total != null && unexplained != null && unexplained.minor() == 0) {
+            PaymentReads.requestForTotal(locked, total.minor());
             return true;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books;
 import static dev.refundfence.engine.schema.Tables.READ_REQUESTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -53,6 +54,51 @@ public final class PaymentReads {
         invalidateRunningReads(payment);
         scheduleInBackground(payment);
         payment.markForRecount();
+    }
+
+    /**
+     * As {@link #requestAndStopSends}, for a webhook's refunded total. Example: we are sending the payment's first 30.00, and the webhook
+     * with the total of 30.00 overtakes the reply. That reply will explain the total, and a read would cost four requests at Stripe. So the
+     * read is due only when the sender's lease ends, and {@link #afterClaimEnded} decides about it before that.
+     */
+    static void requestForTotal(LockedPayment payment, long totalMinor) {
+        boolean isOnlyReason = payment.row.getReadDueAt() == null
+                && readRequestState(payment.sql, payment.row) == PaymentBooks.ReadState.NOT_NEEDED;
+        Instant leaseUntil = isOnlyReason
+                ? leaseOfRunningSend(payment, totalMinor - payment.books().confirmedRefundedMinor())
+                : null;
+        requestAndStopSends(payment);
+        if (leaseUntil != null) {
+            payment.row.setReadDueAt(leaseUntil);
+        }
+    }
+
+    private static @Nullable Instant leaseOfRunningSend(LockedPayment payment, long amountMinor) {
+        return payment.sql
+                .select(REFUND_JOBS.LEASE_UNTIL)
+                .from(REFUND_JOBS)
+                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.AMOUNT_MINOR.eq(amountMinor))
+                .and(REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND))
+                .and(REFUND_JOBS.FIRST_SENT_AT.isNotNull())
+                .and(REFUND_JOBS.LEASE_UNTIL.gt(payment.lockedAt))
+                .limit(1)
+                .fetchOne(REFUND_JOBS.LEASE_UNTIL);
+    }
+
+    /**
+     * Drops the read that has {@linkplain #requestForTotal waited for this claim} if its refund has succeeded and nothing else is unsettled,
+     * and otherwise makes it due. Any other reason for a read has changed the due time, and that read stays.
+     */
+    public static void afterClaimEnded(LockedPayment payment, Instant leaseUntil, boolean hasSucceeded) {
+        if (!leaseUntil.equals(payment.row.getReadDueAt())) {
+            return;
+        }
+        if (hasSucceeded && !payment.allBooks().mayRefundedTotalChange()) {
+            payment.row.setReadDueAt(null);
+            endRequestAndResumeSends(payment);
+        } else {
+            scheduleInBackground(payment);
+        }
     }
 
     /** As {@link #requestAndStopSends}, for a payment just found to be unregistered. It takes effect when it is registered. */

@@ -9,6 +9,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
@@ -33,6 +34,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -114,9 +116,11 @@ public final class FencedWrites {
             refund.markNoSendLost();
         }
 
+        Instant leaseUntil = refund.row.getLeaseUntil();
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
         }
+        PaymentReads.afterClaimEnded(refund.payment, leaseUntil, refund.state() == RefundState.SUCCEEDED);
 
         return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
     }
