@@ -15,9 +15,10 @@ public final class BaselineMain {
 
     /**
      * Accepts refunds. {@code accept} returns once the refund would survive a crash; the provider is called afterwards, in the background.
+     * {@code bulk} marks one of many refunds that can wait.
      */
     interface Intake {
-        void accept(Refund refund) throws SQLException;
+        void accept(Refund refund, boolean bulk) throws SQLException;
     }
 
     private BaselineMain() {}
@@ -35,10 +36,12 @@ public final class BaselineMain {
                 return;
             }
             JsonNode body = BenchHttp.JSON.readTree(exchange.getRequestBody());
-            intake.accept(new Refund(
-                    exchange.getRequestHeaders().getFirst("Idempotency-Key"),
-                    body.path("payment_id").asText(),
-                    body.path("amount_minor").asLong()));
+            intake.accept(
+                    new Refund(
+                            exchange.getRequestHeaders().getFirst("Idempotency-Key"),
+                            body.path("payment_id").asText(),
+                            body.path("amount_minor").asLong()),
+                    body.path("bulk").asBoolean());
             BenchHttp.reply(exchange, 201, "{\"state\":\"ready\"}");
         });
     }

@@ -103,19 +103,6 @@ final class BenchDatabase {
         return queryColumn("SELECT operation_key FROM product.refund_jobs WHERE closed_at IS NULL");
     }
 
-    long uncheckedLines(long batchId) {
-        return queryNumber("SELECT line_count - checked_lines FROM product.batches WHERE id = " + batchId);
-    }
-
-    boolean hasBatchEnded(long batchId) {
-        return queryNumber("SELECT COUNT(ended_at) FROM product.batches WHERE id = " + batchId) == 1;
-    }
-
-    long countRefundsOfBatch(long batchId, String state) {
-        return queryNumber("SELECT COUNT(*) FROM product.refund_jobs WHERE batch_id = " + batchId
-                + " AND batch_status = '" + state + "'");
-    }
-
     /** Counts Refund Fence's refunds that ever went to manual review, plus its cases (questions for an operator). */
     long countManualReviewsAndCases() {
         return queryNumber("SELECT COUNT(DISTINCT job_id) + (SELECT COUNT(*) FROM product.cases)"

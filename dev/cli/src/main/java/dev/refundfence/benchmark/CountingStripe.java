@@ -60,6 +60,10 @@ final class CountingStripe implements AutoCloseable {
 
     /** The environment variables that make the measured application call this fake, at that rate limit. */
     Map<String, String> settings(int requestsPerSecond) {
+        return settings(stripe, requestsPerSecond);
+    }
+
+    static Map<String, String> settings(FakeStripe stripe, int requestsPerSecond) {
         Map<String, String> settings = new HashMap<>(
                 Map.of(BASE_URL_VARIABLE, "" + stripe.address(), RATE_LIMIT_VARIABLE, "" + requestsPerSecond));
         stripe.settings()

@@ -17,13 +17,13 @@ import picocli.CommandLine.ParentCommand;
         usageHelpWidth = 120,
         description = {
             "Measures a burst of refunds at a provider's rate limit, and how long other refunds wait beside it.",
-            "A naive workflow on a rate-limited task queue gets a smaller burst afterwards.",
+            "A naive workflow on a rate-limited task queue with priorities gets a smaller burst afterwards.",
             "The exit status is 1 if the product paid a refund twice, lost one, or needed a person."
         },
         footer = {"%nWith 100,000 waiting:", "  ./refunds bench mass --refunds 100000 --over-http 2000 --seconds 60"})
 final class MassCommand implements Callable<Integer> {
-    // The baseline, a naive Temporal workflow, gets a smaller burst: a minute's backlog already shows how it delays
-    // other refunds.
+    // The baseline, a naive Temporal workflow, gets a smaller burst: a minute's backlog already shows whether it
+    // delays other refunds.
     private static final int NAIVE_REFUNDS = 1500;
     private static final int NAIVE_SECONDS = 10;
 
@@ -83,7 +83,7 @@ final class MassCommand implements Callable<Integer> {
 
     private String describeConditions() {
         return "Stripe's limit: " + rateLimit + " requests a second. Instances: " + instances
-                + ". The burst's requests say that they are bulk.\n"
+                + ". The burst's requests say that they are bulk, which gives the naive workflows a low priority.\n"
                 + (refunds > maxOverHttp
                         ? "The first " + (refunds - maxOverHttp)
                                 + " refunds were not requested, but copied in the database from an accepted one.\n"

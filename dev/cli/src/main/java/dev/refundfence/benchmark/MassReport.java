@@ -19,6 +19,7 @@ final class MassReport {
         REFUNDS("refunds in the burst", "%,.0f"),
         MEASURED_SECONDS("watched for", "%,.0f s"),
         ACCEPTED_PER_SECOND("accepted a second", "%,.0f"),
+        PAID_PER_SECOND("paid a second", "%.1f"),
         RETRIED_REQUESTS("requests repeated after a 429 or 503", "%,.0f"),
         SHARE_OF_RATE_LIMIT("share of the limit used", "%.1f %%"),
         BUSIEST_INTERVAL("most calls in ten seconds", "%.2f times the limit"),

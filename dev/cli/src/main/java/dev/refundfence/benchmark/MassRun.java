@@ -8,8 +8,6 @@ import dev.refundfence.benchmark.MassReport.Row;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Progress;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -182,6 +180,7 @@ final class MassRun {
                 }
                 List<Double> calls = stripe.callTimes(began, began + TimeUnit.SECONDS.toNanos(second));
                 report.putCell(design, Row.REFUNDS, burst.size());
+                report.putCell(design, Row.PAID_PER_SECOND, (double) paid / second);
                 report.putCell(design, Row.ACCEPTED_PER_SECOND, toRequest.size() / intake.get());
                 report.addMeasuredPeriod(design, new MassReport.MeasuredPeriod(second, calls, collectProbes(probes)));
             } finally {
@@ -301,25 +300,13 @@ final class MassRun {
         return stripe.duplicatePayouts() == 0 && unpaid.isEmpty() && reviewsAndCases == 0;
     }
 
-    /**
-     * The largest live heap among the instances. {@code jcmd GC.class_histogram} runs a full garbage collection, and
-     * its last line has the total bytes.
-     */
+    /** The largest live heap among the instances. */
     private double liveHeapMebibytes() throws IOException, InterruptedException {
-        String jcmd = "" + Path.of(System.getProperty("java.home"), "bin", "jcmd");
-        long most = 0;
+        double most = 0;
         for (Instance instance : instances) {
-            String pid = "" + instance.process().orElseThrow().pid();
-            Process histogram = new ProcessBuilder(jcmd, pid, "GC.class_histogram")
-                    .redirectErrorStream(true)
-                    .start();
-            String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-            if (histogram.waitFor() != 0) {
-                throw new IOException(jcmd + " could not measure the heap: " + text);
-            }
-            most = Math.max(most, Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)));
+            most = Math.max(most, instance.liveHeapMebibytes());
         }
-        return most / (1024.0 * 1024);
+        return most;
     }
 
     private void addPayments(String caller, List<Refund> refunds) {

@@ -6,6 +6,7 @@ import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
+import io.temporal.common.Priority;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerOptions;
@@ -29,6 +30,11 @@ public final class NaiveWorkflow {
     // pollers.
     private static final int POLLERS = 16;
     private static final int EXECUTION_SLOTS = 500;
+
+    // Temporal's own answer to a backlog: a task queue hands out tasks of a lower key first. The keys go from 1 to 5,
+    // and the default is 3. A workflow's activities inherit its priority.
+    private static final Priority BULK_PRIORITY =
+            Priority.newBuilder().setPriorityKey(5).build();
 
     @WorkflowInterface
     public interface RefundFlow {
@@ -103,11 +109,12 @@ public final class NaiveWorkflow {
             factory.newWorker(RATE_LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
         }
         factory.start();
-        return refund -> {
+        return (refund, bulk) -> {
             WorkflowOptions options = WorkflowOptions.newBuilder()
                     .setTaskQueue(QUEUE)
                     .setWorkflowId(ContenderTemporal.workflowId(refund.key()))
                     .setDisableEagerExecution(!local)
+                    .setPriority(bulk ? BULK_PRIORITY : Priority.getDefaultInstance())
                     .build();
             client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options)
                     .start(refund);

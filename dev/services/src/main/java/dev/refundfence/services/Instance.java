@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -178,6 +179,21 @@ public final class Instance {
     /** The process that runs now, empty after it was killed or stopped. */
     public synchronized Optional<ProcessHandle> process() {
         return child == null || !child.isAlive() ? Optional.empty() : ProcessHandle.of(child.pid());
+    }
+
+    /** Runs a full garbage collection in the running service, which stops it briefly, and returns how much heap is still in use. */
+    public double liveHeapMebibytes() throws IOException, InterruptedException {
+        String jcmd = "" + Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        Process histogram = new ProcessBuilder(
+                        jcmd, "" + process().orElseThrow().pid(), "GC.class_histogram")
+                .redirectErrorStream(true)
+                .start();
+        String text = new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (histogram.waitFor() != 0) {
+            throw new IOException(jcmd + " could not measure the heap: " + text);
+        }
+        // The last line has the total bytes.
+        return Long.parseLong(text.substring(text.lastIndexOf(' ') + 1)) / (1024.0 * 1024);
     }
 
     /** The service's base URL, without a slash at the end. */

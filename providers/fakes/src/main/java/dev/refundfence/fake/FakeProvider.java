@@ -104,6 +104,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private volatile BiConsumer<Request, Reply> exchangeListener = (request, reply) -> {};
     private @Nullable URI webhookUrl;
     private volatile Predicate<Request> isOverRateLimit = request -> false;
+    private volatile Predicate<Request> failsAtGateway = request -> false;
 
     FakeProvider(StatusNames statusNames, Duration idempotencyKeyLifetime) throws IOException {
         super(statusNames);
@@ -229,6 +230,11 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** From now on, each request for which {@code isOverLimit} is true gets the provider's error for its rate limit. */
     public void refuseAsTooMany(Predicate<Request> isOverLimit) {
         isOverRateLimit = isOverLimit;
+    }
+
+    /** From now on, each request for which {@code fails} is true gets a proxy's 502, and is not executed. */
+    public void failAtGateway(Predicate<Request> fails) {
+        failsAtGateway = fails;
     }
 
     public void observeRequestsAndReplies(BiConsumer<Request, Reply> listener) {
@@ -359,6 +365,9 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
 
     // Listeners run outside the lock, because they may call this server.
     private Reply answer(Request request) {
+        if (failsAtGateway.test(request)) {
+            return Reply.BAD_GATEWAY;
+        }
         Reply lockedOut = replyIfLockedOut();
         if (lockedOut != null) {
             return lockedOut;
@@ -411,7 +420,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         Reply reply = stored == null ? refundAndStoreReply(send, fault) : replay(send, stored.reply());
         return switch (fault) {
             case REPLY_IS_LOST -> Reply.CONNECTION_CLOSED;
-            case BAD_GATEWAY -> new Reply(502, "<html>Bad Gateway</html>");
+            case BAD_GATEWAY -> Reply.BAD_GATEWAY;
             case WRONG_AMOUNT ->
                 successReply(refundsOf(send.payment()).getLast().withAmountRaisedBy(1));
             case null, default -> reply;

@@ -135,6 +135,11 @@ public final class FakeStripe extends FakeProvider {
         return eventJson(id, type, refundJson(refundsOf(payment).getLast()));
     }
 
+    /** Builds the JSON of the event {@code charge.refunded}, with the payment's refunded total, without sending it. */
+    public synchronized String chargeRefundedEventJson(String id, String payment) {
+        return eventJson(id, "charge.refunded", chargeJson(payment(payment)));
+    }
+
     @Override
     public synchronized List<Long> paidOrPendingAmounts(String payment) {
         return super.paidOrPendingAmounts(payment).stream()

@@ -9,6 +9,7 @@ package dev.refundfence.fake;
 public record Reply(int status, String body, boolean replayed) {
 
     static final Reply CONNECTION_CLOSED = new Reply(0, "");
+    static final Reply BAD_GATEWAY = new Reply(502, "<html>Bad Gateway</html>");
 
     Reply(int status, String body) {
         this(status, body, false);

@@ -1,0 +1,227 @@
+package dev.refundfence.benchmark;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.refundfence.benchmark.DayReport.Period;
+import dev.refundfence.client.Batch;
+import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.fake.FakeStripe;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Plays the day on which a festival is cancelled. Stripe's export of its payments is uploaded, checked and refunded in full, while other
+ * customers get single refunds. Near the end, a sale takes most of the account's limits. A small export runs first, to warm the JVM up.
+ */
+final class DayRun {
+    private static final int WARM_UP_SECONDS = 4;
+    // The sale begins when the remaining lines need about this long at what it leaves.
+    private static final int SALE_SECONDS = 35;
+    private static final int SECONDS_PER_SINGLE_REFUND = 2;
+    private static final int POLL_MILLIS = 100;
+
+    private final SharedServers servers;
+    private final int endpointLimit;
+    private final LimitedStripe stripe;
+    private final Contender refundFence;
+    private final BatchClient batches;
+    private final List<String> payments = new ArrayList<>();
+    private final Map<String, Long> singleRequestedAtNanoTime = new ConcurrentHashMap<>();
+    private final AtomicInteger singleCount = new AtomicInteger();
+    private final OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    private long batchId;
+
+    /** Starts the application, and waits until it is ready. */
+    DayRun(SharedServers servers, int endpointLimit) throws IOException {
+        this.servers = servers;
+        this.endpointLimit = endpointLimit;
+        stripe = new LimitedStripe(endpointLimit);
+        // A refund takes a read and a send, at two endpoints. So this rate uses all that the account allows.
+        refundFence = new Contender(Design.PRODUCT, servers, CountingStripe.settings(stripe.fake, 2 * endpointLimit));
+        stripe.connect(refundFence.worker.url());
+        refundFence.worker.awaitReady();
+        batches =
+                new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
+    }
+
+    /** Runs the day, and kills the application. {@code seconds}: how long the lines before the sale need at Stripe's limit. */
+    DayReport run(int seconds) throws Exception {
+        warmUp();
+        int linesBeforeSale = seconds * endpointLimit;
+        List<String> tickets = capture(
+                "ticket", linesBeforeSale + (int) Math.ceil(SALE_SECONDS * DayReport.SHARE_LEFT * endpointLimit));
+        Path export = writeExport(tickets);
+
+        Period check = measure("checking " + tickets.size() + " lines", true, () -> uploadAndAwaitPreview(export));
+        Period refunds = measure("refunding", true, () -> {
+            start();
+            return awaitPaid(tickets, linesBeforeSale);
+        });
+        stripe.limits.shrinkTo(DayReport.SHARE_LEFT);
+        Period sale = measure("others take most of the limit", false, () -> awaitPaid(tickets, tickets.size()));
+        awaitEnd();
+
+        long reviewsAndCases = servers.database.countManualReviewsAndCases();
+        refundFence.worker.kill();
+        stripe.close();
+        return new DayReport(
+                endpointLimit,
+                tickets.size(),
+                stripe.calls(),
+                check,
+                refunds,
+                sale,
+                singleRefundWaits(),
+                countMoney(reviewsAndCases));
+    }
+
+    private void warmUp() throws Exception {
+        servers.progress.say("warming up");
+        uploadAndAwaitPreview(writeExport(capture("warm", WARM_UP_SECONDS * endpointLimit)));
+        start();
+        requestSingleRefund();
+        awaitEnd();
+        singleRequestedAtNanoTime.clear();
+    }
+
+    /** Times {@code work}. With {@code withSingles}, single refunds are requested meanwhile, at a steady rate. */
+    private Period measure(String title, boolean withSingles, Callable<?> work) throws Exception {
+        servers.progress.say(title);
+        // Each reading is the load since the reading before it.
+        machine.getCpuLoad();
+        long began = System.nanoTime();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            Future<Period> period = threads.submit(() -> {
+                work.call();
+                return new Period(began, System.nanoTime(), machine.getCpuLoad());
+            });
+            List<Future<?>> singles = new ArrayList<>();
+            while (!period.isDone()) {
+                if (withSingles && Wait.secondsSince(began) >= singles.size() * SECONDS_PER_SINGLE_REFUND + 1) {
+                    singles.add(threads.submit(this::requestSingleRefund));
+                }
+                TimeUnit.MILLISECONDS.sleep(10);
+            }
+            for (Future<?> single : singles) {
+                single.get();
+            }
+            return period.get();
+        }
+    }
+
+    private List<String> capture(String kind, int count) {
+        List<String> ids = IntStream.range(0, count)
+                .mapToObj(number -> "pi_" + kind + number)
+                .toList();
+        ids.forEach(this::capture);
+        return ids;
+    }
+
+    private synchronized void capture(String payment) {
+        stripe.fake.capture(payment, BenchDatabase.CAPTURED_MINOR, "EUR");
+        payments.add(payment);
+    }
+
+    /** Stripe's export of payments names each only by its charge. */
+    private Path writeExport(List<String> ids) throws IOException {
+        return Files.writeString(
+                Files.createTempFile(servers.folder, "payments", ".csv"),
+                ids.stream()
+                        .map(id -> FakeStripe.chargeOf(id) + ",2026-11-02 10:00:00,50.00,0.00,eur,true,Paid\n")
+                        .collect(Collectors.joining(
+                                "", "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Status\n", "")));
+    }
+
+    private BatchClient.Result upload(Path export) throws IOException {
+        return batches.upload(export, Wait.TIMEOUT);
+    }
+
+    private Batch uploadAndAwaitPreview(Path export) throws Exception {
+        batchId = requireBatch(upload(export)).id();
+        Wait.until("the preview is ready", POLL_MILLIS, () -> status().digest() != null);
+        Batch preview = status();
+        if (!preview.linesByVerdict().keySet().stream()
+                .allMatch(verdict ->
+                        verdict.equals("ready") || preview.linesByVerdict().getOrDefault(verdict, 0L) == 0)) {
+            throw new IOException("not all lines are ready: " + preview.linesByVerdict());
+        }
+        return preview;
+    }
+
+    private void start() throws IOException {
+        requireBatch(batches.start(batchId, Objects.requireNonNull(status().digest())));
+    }
+
+    private long awaitPaid(List<String> tickets, int count) throws Exception {
+        Callable<Long> paid = () ->
+                tickets.stream().filter(stripe.paidAtNanoTime()::containsKey).count();
+        Wait.until(count + " lines have reached Stripe", 20, () -> paid.call() >= count);
+        return paid.call();
+    }
+
+    private void awaitEnd() throws Exception {
+        Wait.until(
+                "the batch has ended, and the single refunds have reached Stripe",
+                POLL_MILLIS,
+                () -> status().hasEnded()
+                        && stripe.paidAtNanoTime().keySet().containsAll(singleRequestedAtNanoTime.keySet()));
+    }
+
+    /** Requests the refund of a payment that has nothing to do with the export, and returns that payment. */
+    private String requestSingleRefund() throws Exception {
+        String payment = DayReport.SINGLE_PREFIX + singleCount.incrementAndGet();
+        capture(payment);
+        String json = """
+                {"amount_minor":%2$s,"currency":"EUR",\
+                "payment":{"provider":"stripe","provider_payment_id":"%1$s","captured_minor":%2$s,"currency":"EUR"}}\
+                """.formatted(payment, BenchDatabase.CAPTURED_MINOR);
+        singleRequestedAtNanoTime.put(payment, System.nanoTime());
+        servers.http.requestRefund(refundFence.worker::url, payment, json, 50);
+        return payment;
+    }
+
+    private Samples singleRefundWaits() {
+        Samples waits = new Samples();
+        singleRequestedAtNanoTime.forEach((payment, requestedAt) ->
+                waits.add((Objects.requireNonNull(stripe.paidAtNanoTime().get(payment)) - requestedAt) / 1e9));
+        return waits;
+    }
+
+    /** Stripe refuses a second refund of a whole payment, so each further send that it has considered counts as one paid twice. */
+    private synchronized DayReport.Money countMoney(long reviewsAndCases) {
+        long sends = stripe.calls().stream()
+                .filter(call -> call.isSend() && !call.isRefused())
+                .count();
+        long unpaid = payments.stream()
+                .filter(id -> !stripe.fake.paidOrPendingAmounts(id).contains(BenchDatabase.CAPTURED_MINOR))
+                .count();
+        return new DayReport.Money(sends - stripe.paidAtNanoTime().size(), unpaid, reviewsAndCases);
+    }
+
+    private Batch status() throws IOException {
+        return requireBatch(batches.status(batchId));
+    }
+
+    private static Batch requireBatch(BatchClient.Result answer) throws IOException {
+        return switch (answer) {
+            case BatchClient.Done(Batch batch) -> batch;
+            case BatchClient.Refused refused -> throw new IOException("the batch was refused: " + refused);
+        };
+    }
+}

@@ -1,0 +1,138 @@
+package dev.refundfence.benchmark;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.fake.Reply;
+import dev.refundfence.fake.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A fake Stripe that is about as slow as the real one, enforces {@link StripeLimits}, sends two webhooks for each refund, and records every
+ * request. It ignores idempotency keys. Thread-safe.
+ */
+final class LimitedStripe implements AutoCloseable {
+    static final String REFUND_ENDPOINT = "POST /v1/refunds";
+
+    private static final Duration READ_LATENCY = Duration.ofMillis(300);
+    private static final Duration REFUND_LATENCY = Duration.ofMillis(1_200);
+    // Stripe promises no order. So the webhooks of every other refund come this long before its reply, and the others'
+    // this long after it.
+    private static final Duration WEBHOOK_OFFSET = Duration.ofMillis(300);
+
+    /**
+     * One request.
+     *
+     * @param nanoTime when it arrived, by {@link System#nanoTime}
+     * @param endpoint its method and its path without an id, such as {@code GET /v1/charges}
+     * @param text its path, query and body, which name its payment
+     */
+    record Call(long nanoTime, String endpoint, String text, int status) {
+        boolean isRefused() {
+            return status == 429;
+        }
+
+        boolean isSend() {
+            return endpoint.equals(REFUND_ENDPOINT);
+        }
+    }
+
+    final FakeStripe fake = new FakeStripe();
+    final StripeLimits limits;
+
+    private final Queue<Call> calls = new ConcurrentLinkedQueue<>();
+    private final Map<String, Long> paidAtNanoTime = new ConcurrentHashMap<>();
+    private final AtomicInteger refundCount = new AtomicInteger();
+    private final ExecutorService webhookThreads = Executors.newVirtualThreadPerTaskExecutor();
+    private final HttpClient webhookClient =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    LimitedStripe(int endpointLimit) throws IOException {
+        limits = new StripeLimits(endpointLimit);
+        fake.violate(ContractViolation.IGNORES_KEYS);
+        fake.refuseAsTooMany(request -> !limits.tryToPass(endpointOf(request), System.nanoTime()));
+    }
+
+    /** Starts to record and to delay requests, and to send webhooks to the application at this address. */
+    void connect(String applicationUrl) {
+        URI receiver = URI.create(applicationUrl + "/webhooks/stripe");
+        fake.observeRequestsAndReplies((request, reply) -> recordAndDelay(request, reply, receiver));
+    }
+
+    private static String endpointOf(Request request) {
+        return request.method() + " " + request.path().replaceFirst("^(/v1/[^/]+)/.*", "$1");
+    }
+
+    private void recordAndDelay(Request request, Reply reply, URI receiver) {
+        var call = new Call(
+                System.nanoTime(),
+                endpointOf(request),
+                request.path() + request.query() + request.body(),
+                reply.status());
+        calls.add(call);
+        boolean hasPaid = call.isSend() && reply.status() == 200;
+        if (hasPaid) {
+            String payment = paymentOf(reply);
+            paidAtNanoTime.putIfAbsent(payment, call.nanoTime());
+            sendWebhooks(payment, receiver);
+        }
+        LockSupport.parkNanos((hasPaid ? REFUND_LATENCY : READ_LATENCY).toNanos());
+    }
+
+    private static String paymentOf(Reply refund) {
+        try {
+            return BenchHttp.JSON.readTree(refund.body()).path("payment_intent").asText();
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void sendWebhooks(String payment, URI receiver) {
+        int number = refundCount.incrementAndGet();
+        Duration delay = number % 2 == 0 ? REFUND_LATENCY.minus(WEBHOOK_OFFSET) : REFUND_LATENCY.plus(WEBHOOK_OFFSET);
+        for (String event : List.of(
+                fake.latestRefundEventJson("evt_refund" + number, "refund.created", payment),
+                fake.chargeRefundedEventJson("evt_charge" + number, payment))) {
+            webhookThreads.execute(() -> deliver(event, delay, receiver));
+        }
+    }
+
+    private void deliver(String event, Duration delay, URI receiver) {
+        try {
+            do {
+                Thread.sleep(delay);
+            } while (fake.signedWebhook(event).postTo(webhookClient, receiver) / 100 != 2);
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    List<Call> calls() {
+        return List.copyOf(calls);
+    }
+
+    /** When each refunded payment's first successful send arrived, by {@link System#nanoTime}. A live view. */
+    Map<String, Long> paidAtNanoTime() {
+        return paidAtNanoTime;
+    }
+
+    @Override
+    public void close() {
+        fake.close();
+        webhookThreads.shutdownNow();
+        webhookClient.shutdownNow();
+    }
+}
