@@ -163,6 +163,15 @@ groups:
           summary: "A provider tells of refunds that are none of ours"
           runbook: docs/how-to/runbook.md#refundorphans
 
+      # The hour leaves time for a corrected file, or for the person who watches the batch.
+      - alert: RefundBatchLinesUnpaid
+        expr: max(refund_batch_lines_unpaid) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "Batches have left {{ $value }} lines unpaid, and nobody has dealt with them"
+          runbook: docs/how-to/runbook.md#refundbatchlinesunpaid
+
       # A few after each crash are expected.
       - alert: RefundWorkerStale
         expr: sum by (instance) (increase(refund_stale_attempts_blocked_total[15m])) > 20

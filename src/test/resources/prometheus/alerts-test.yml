@@ -26,6 +26,7 @@ tests:
       - {series: 'refund_returned_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
+      - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x600'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
       - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="request_altered"}', values: '0x560 1x40'}
@@ -33,7 +34,7 @@ tests:
       - {series: 'refund_balance_missing{instance="a",provider="adyen",currency="EUR"}', values: '225x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 23}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 24}]}
       - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
 
   # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.
@@ -94,6 +95,7 @@ tests:
       - {series: 'refund_returned_total{instance="a"}', values: '3x600'}
       - {series: 'refund_key_expired_total{instance="a"}', values: '1x600'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x600'}
+      - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x100 0x500'}
       - {series: 'refund_events_dead{instance="a"}', values: '0x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0x300 3x300'}
     promql_expr_test:

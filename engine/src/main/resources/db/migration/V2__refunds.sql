@@ -26,7 +26,7 @@ WHERE a.outcome IS NULL AND a.called_at IS NOT NULL;
 
 /* [jooq ignore stop] */
 
--- How many lines were refused after the batch's start, or waited in vain for its approval, and are not marked as handled yet.
+-- How many lines the batch has left unpaid (UnpaidLines). 0 again once somebody has checked them again, or marked them as handled.
 ALTER TABLE batches ADD COLUMN unhandled_lines INT NOT NULL DEFAULT 0;
 CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
 
@@ -74,4 +74,36 @@ JOIN batches b ON b.id = l.batch_id
 JOIN refund_jobs j ON j.caller = b.caller AND j.operation_key = l.operation_key AND j.batch_id = b.id
 SET j.request_hash = SHA2(CONCAT(j.payment_id, CHAR(0), 'all', CHAR(0), j.currency), 256)
 WHERE l.request LIKE '%"amountMinor":null%';
+/* [jooq ignore stop] */
+
+-- Whether the start has confirmed the lines that look repeated. Batches that 0.1.0 has started pay them.
+ALTER TABLE batches ADD COLUMN pays_repeats BOOLEAN NOT NULL DEFAULT TRUE;
+-- For a batch that checks another's unpaid lines again: that batch, when the first of the chain was uploaded, and
+-- the last of that batch's lines that was looked at. source_line is null once all unpaid lines are copied.
+ALTER TABLE batches ADD COLUMN source_id BIGINT NULL;
+ALTER TABLE batches ADD COLUMN first_uploaded_at DATETIME(6) NULL;
+ALTER TABLE batches ADD COLUMN source_line INT NULL;
+-- While unhandled_lines is being counted anew: the last line that was looked at, and the count so far.
+ALTER TABLE batches ADD COLUMN recount_line INT NULL;
+ALTER TABLE batches ADD COLUMN recount_unpaid INT NOT NULL DEFAULT 0;
+CREATE INDEX ix_batches_recount ON batches (recount_line);
+-- How many of the batch's refunds had failed or were cancelled at the last count. Null while lines wait for their turn.
+ALTER TABLE batches ADD COLUMN counted_failures INT NULL;
+
+-- When an earlier batch, which has left a line of this payment unpaid, was uploaded; null if there is none.
+ALTER TABLE batch_verdicts ADD COLUMN first_asked_at DATETIME(6) NULL;
+ALTER TABLE refund_jobs ADD COLUMN first_asked_at DATETIME(6) NULL;
+-- Null unless the preview has warned that the line may be paid already. Then it is the sum that the check saw to have
+-- left the payment without us. The refund has that sum only if the start has confirmed the line (ConfirmedMoney).
+ALTER TABLE batch_verdicts ADD COLUMN shown_outside_minor BIGINT NULL;
+ALTER TABLE refund_jobs ADD COLUMN confirmed_outside_minor BIGINT NULL;
+-- Now also finds a payment's lines in all batches.
+DROP INDEX ix_batch_verdicts_payment ON batch_verdicts;
+CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
+
+/* [jooq ignore start] */
+-- A preview of 0.1.0 has not compared its own lines, so a batch that has not started is checked anew.
+DELETE v FROM batch_verdicts v JOIN batches b ON b.id = v.batch_id WHERE b.state IN ('checking', 'checked');
+UPDATE batches SET state = 'checking', checked_lines = 0, totals = '[]', digest = NULL, changed_at = UTC_TIMESTAMP(6)
+WHERE state IN ('checking', 'checked');
 /* [jooq ignore stop] */

@@ -86,8 +86,12 @@ public final class BatchApi {
                 page.size() < size ? null : "" + page.getLast().line());
     }
 
-    public BatchResponse start(Actor actor, String id, String digest) {
-        return toResponse(actor, batches.start(parseId(id), actor, digest));
+    public BatchResponse start(Actor actor, String id, String digest, @Nullable Boolean payRepeats) {
+        return toResponse(actor, batches.start(parseId(id), actor, digest, Boolean.TRUE.equals(payRepeats)));
+    }
+
+    public BatchResponse checkAgain(Actor actor, String id) {
+        return toResponse(actor, batches.checkAgain(parseId(id), actor));
     }
 
     public BatchResponse pause(Actor actor, String id, @Nullable String reason) {

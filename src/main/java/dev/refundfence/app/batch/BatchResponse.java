@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param id The batch's number.
  * @param caller The caller whose refunds these are.
  * @param name The file's name, as it was uploaded.
+ * @param sourceId The batch whose unpaid lines this one checks again. An uploaded file has none.
  * @param state One of checking, checked, running, paused, finished and cancelled.
  * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance},
  *     {@code daily_limit} or {@code failover}.
@@ -40,6 +41,7 @@ public record BatchResponse(
         long id,
         String caller,
         String name,
+        @Nullable Long sourceId,
         String state,
         @Nullable String pause,
         @Nullable String note,
@@ -59,7 +61,7 @@ public record BatchResponse(
      * What a batch will pay.
      *
      * @param totals The payable lines, by provider and currency.
-     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded} and {@code refused}. The first two are paid.
+     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded} and {@code refused}. The first are paid, and the second if the start has {@code pay_repeats}.
      * @param seconds The least time that sending takes at the providers' rate limits.
      * @param dailyLimitLeftMinor By currency, what would remain of the caller's daily refund limit if the batch started now. A negative
      *     amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the
@@ -84,8 +86,12 @@ public record BatchResponse(
      *
      * @param provider The provider's name.
      * @param currency The currency.
-     * @param lines How many lines.
+     * @param lines How many lines, with those that look repeated. A start without {@code pay_repeats} takes those out.
      * @param amountMinor The sum of their amounts, in minor units.
+     * @param payments How many payments the checked lines are for.
+     * @param repeatedLines How many of the lines look repeated, and are paid only with {@code pay_repeats}.
+     * @param repeatedMinor Their part of the sum.
+     * @param repeatsInFile How many of those have the payment and amount of an earlier line.
      * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows balances.
      */
     public record BatchTotal(
@@ -93,6 +99,10 @@ public record BatchResponse(
             String currency,
             int lines,
             long amountMinor,
+            int payments,
+            int repeatedLines,
+            long repeatedMinor,
+            int repeatsInFile,
             @Nullable Boolean balanceCovers) {
         static BatchTotal of(BatchReports.Total total) {
             Long balance = total.balanceMinor();
@@ -102,6 +112,10 @@ public record BatchResponse(
                     total.amount().currency(),
                     total.lines(),
                     sum,
+                    total.payments(),
+                    total.repeatedLines(),
+                    total.repeatedMinor(),
+                    total.repeatsInFile(),
                     balance == null ? null : balance >= sum);
         }
     }
@@ -156,7 +170,7 @@ public record BatchResponse(
      * @param currency The amount's currency.
      * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
      * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.
-     * @param code Why it is refused, has failed or is in review.
+     * @param code Why it is refused, looks repeated, has failed or is in review.
      * @param detail A message for people that names the wrong column and how to fix it.
      */
     public record LineResponse(
@@ -190,6 +204,7 @@ public record BatchResponse(
                 batch.id(),
                 batch.caller().value(),
                 batch.name(),
+                batch.sourceId(),
                 batch.state().word(),
                 batch.pause() == null ? null : batch.pause().word(),
                 forOperator || !mayQuoteOperator ? batch.note() : null,

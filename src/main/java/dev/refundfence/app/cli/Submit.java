@@ -68,8 +68,16 @@ final class Submit implements Callable<Integer> {
             description = "Start without asking. Without it and without a terminal, only the preview is shown.")
     private boolean yes;
 
-    @Option(names = "--pay-repeats", description = "With --yes, start even if some lines look like a repeated run.")
+    @Option(names = "--pay-repeats", description = "Pay the lines that look repeated too.")
     private boolean payLikelyDuplicates;
+
+    @Option(names = "--skip-repeats", description = "With --yes, start without the lines that look repeated.")
+    private boolean skipLikelyDuplicates;
+
+    @Option(
+            names = "--check-again",
+            description = "If the file was uploaded before, make a new batch of the lines that it has left unpaid.")
+    private boolean checkAgain;
 
     @Option(
             names = "--caller",
@@ -82,12 +90,25 @@ final class Submit implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (payLikelyDuplicates && skipLikelyDuplicates) {
+            throw new IllegalArgumentException("give either --pay-repeats or --skip-repeats");
+        }
         InputFile input = InputFile.of(file);
         ApiClient api = caller == null ? ApiClient.forCaller() : ApiClient.forOperator();
         Reply uploaded = upload(api, input);
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
         print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
+        if (!isNew && checkAgain) {
+            String path = "/batches/" + batch.path("id") + "/check-again";
+            batch = api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null)));
+            isNew = true;
+        } else if (!isNew && countWithOutcome(batch, "refused") > 0) {
+            print("its refusals are those of that upload; if their cause is mended, add --check-again");
+        }
+        if (batch.hasNonNull("source_id")) {
+            print("batch " + batch.path("id") + " has the unpaid lines of batch " + batch.path("source_id"));
+        }
 
         batch = pollWhile(
                 api,
@@ -104,7 +125,7 @@ final class Submit implements Callable<Integer> {
                 print(
                         mayStart
                                 ? "nothing was paid; to start the batch, run this again with --yes"
-                                        + (hasLikelyDuplicates(batch) ? " --pay-repeats" : "")
+                                        + (hasLikelyDuplicates(batch) ? " and --pay-repeats or --skip-repeats" : "")
                                 : approvalNeededText(batch));
             }
         }
@@ -191,8 +212,15 @@ final class Submit implements Callable<Integer> {
                     + new Money(
                             total.path("amount_minor").asLong(),
                             total.path("currency").asString())
-                    + " in " + total.path("lines") + " refunds"
+                    + " in " + total.path("lines") + " refunds of " + total.path("payments") + " payments"
                     + (total.path("balance_covers").asBoolean(true) ? "" : "; the balance there does not cover this"));
+            if (total.path("repeated_lines").asLong() > 0) {
+                var repeated = new Money(
+                        total.path("repeated_minor").asLong(),
+                        total.path("currency").asString());
+                print("  of that, " + repeated + " in " + total.path("repeated_lines") + " refunds look repeated, and "
+                        + (payLikelyDuplicates ? "WILL BE PAID" : "are not paid without --pay-repeats"));
+            }
         }
         preview.path("daily_limit_left_minor").forEachEntry((currency, left) -> {
             var amount = new Money(Math.abs(left.asLong()), currency);
@@ -206,11 +234,7 @@ final class Submit implements Callable<Integer> {
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
         printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
         printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
-        printLinesWithVerdict(
-                api,
-                batch,
-                "looks_repeated",
-                "lines that WILL BE PAID, although a refund or another batch has the same payment and amount");
+        printLinesWithVerdict(api, batch, "looks_repeated", "lines that look repeated");
     }
 
     private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
@@ -234,12 +258,12 @@ final class Submit implements Callable<Integer> {
         return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
     }
 
-    // If lines look like repeats of other refunds (same payment and amount), --yes also needs --pay-repeats. Nobody
-    // reads the preview when a script runs, so refunds that were exported again under new idempotency keys would be
-    // paid twice.
+    // If lines look like repeats of other refunds (same payment and amount), --yes also needs a choice. Nobody
+    // reads the preview when a script runs, and such lines suggest that the whole file was exported again under new
+    // idempotency keys.
     private boolean confirmByOptionOrPrompt(JsonNode batch) throws IOException {
         if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
-            return yes && (payLikelyDuplicates || !hasLikelyDuplicates(batch));
+            return yes && (payLikelyDuplicates || skipLikelyDuplicates || !hasLikelyDuplicates(batch));
         }
         print("Type yes to pay this:");
         return "yes"
@@ -248,7 +272,8 @@ final class Submit implements Callable<Integer> {
     }
 
     private JsonNode startUnlessApproverNeeded(ApiClient api, JsonNode batch) {
-        Map<String, Object> body = Map.of("digest", batch.path("digest").asString());
+        Map<String, Object> body =
+                Map.of("digest", batch.path("digest").asString(), "pay_repeats", payLikelyDuplicates);
         Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
         if (PROBLEM_CODES_NEEDING_OTHER_APPROVER.contains(reply.code())) {
             print(approvalNeededText(batch));
@@ -294,6 +319,7 @@ final class Submit implements Callable<Integer> {
         Path target = resultFile != null
                 ? resultFile
                 : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
+                        + (batch.hasNonNull("source_id") ? ".batch-" + batch.path("id") : "")
                         + ".result.csv");
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {

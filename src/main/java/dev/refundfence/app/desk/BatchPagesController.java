@@ -118,7 +118,8 @@ class BatchPagesController {
     }
 
     private static String stateToken(Batch batch) {
-        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
+        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null) + "-"
+                + batch.unhandledLines();
     }
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
@@ -153,6 +154,17 @@ class BatchPagesController {
         long id = preview.batch().id();
         return new ModelAndView("batch-preview", "batch", preview.batch())
                 .addObject("totals", preview.totals())
+                .addObject(
+                        "withoutRepeats",
+                        preview.totals().stream()
+                                .map(total -> total.withoutRepeats().amount())
+                                .toList())
+                .addObject(
+                        "payments",
+                        preview.totals().stream().mapToInt(Total::payments).sum())
+                .addObject(
+                        "repeatsInFile",
+                        preview.totals().stream().mapToInt(Total::repeatsInFile).sum())
                 .addObject("duration", preview.duration())
                 .addObject("limitLeft", preview.dailyLimitLeft())
                 .addObject(
@@ -186,22 +198,24 @@ class BatchPagesController {
         return "batch-lines";
     }
 
-    /** {@code repeatsMeant} is the approver's checkbox that confirms lines whose payment already has a refund of the same amount. */
+    /** {@code payRepeats} is the button that approves the lines that look repeated too, and {@code repeatsMeant} the checkbox that it needs. */
     @PostMapping("/desk/batch/approve")
     String approve(
             @RequestParam long id,
             @RequestParam String digest,
+            @RequestParam(defaultValue = "false") boolean payRepeats,
             @RequestParam(defaultValue = "false") boolean repeatsMeant,
             CurrentUser user,
             RedirectAttributes redirect) {
-        if (!repeatsMeant
-                && !reports.lines(findOrThrow(id).id(), LineVerdict.LOOKS_REPEATED, 0, 1)
-                        .isEmpty()) {
+        if (payRepeats && !repeatsMeant) {
             Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
             return redirectToBatch(id);
         }
         return redirectWithNotice(
-                id, batches.start(id, Actor.operator(user.name()), digest), message("batch.approved"), redirect);
+                id,
+                batches.start(id, Actor.operator(user.name()), digest, payRepeats),
+                message("batch.approved"),
+                redirect);
     }
 
     @PostMapping("/desk/batch/pause")
@@ -238,7 +252,14 @@ class BatchPagesController {
         return redirectToBatch(id);
     }
 
-    /** {@code seen} is how many refused lines the page showed. */
+    @PostMapping("/desk/batch/check-again")
+    String checkAgain(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
+        Answer answer = batches.checkAgain(id, Actor.operator(user.name()));
+        return redirectWithNotice(
+                answer instanceof Answer.Done done ? done.batch().id() : id, answer, null, redirect);
+    }
+
+    /** {@code seen} is how many unpaid lines the page showed. */
     @PostMapping("/desk/batch/handled")
     String markHandled(
             @RequestParam long id,

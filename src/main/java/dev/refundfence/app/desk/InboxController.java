@@ -72,7 +72,7 @@ class InboxController {
                 .toList();
         // The alerts count all callers' refunds, so an operator who is limited to some callers gets none.
         BacklogCounts.Alerts alerts =
-                user.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, List.of()) : backlog.alerts();
+                user.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, 0, List.of()) : backlog.alerts();
         Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 

@@ -40,12 +40,15 @@ class BatchesController {
      * The request to start paying a batch.
      *
      * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
+     * @param payRepeats True confirms that the lines with the verdict {@code looks_repeated} are owed too. Otherwise the batch starts without
+     *     them, and they stay in the operators' inbox.
      */
-    record StartBody(String digest) {}
+    record StartBody(String digest, @Nullable Boolean payRepeats) {}
 
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
      * itself, with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
+     * For a new preview of its refused lines, check it again.
      *
      * @param name The file's name, for display.
      */
@@ -114,7 +117,17 @@ class BatchesController {
             @RequestAttribute(CALLER) String caller,
             @PathVariable String id,
             @RequestBody(required = true) StartBody body) {
-        return api.start(actor(caller), id, body.digest());
+        return api.start(actor(caller), id, body.digest(), body.payRepeats());
+    }
+
+    /**
+     * Makes a new batch of the lines that this one has left unpaid, and responds with that. It is checked in the background, and pays nothing
+     * until it is started. A line whose refund has ended unpaid gets a successor key. A batch that has not started is cancelled.
+     */
+    @PostMapping("/{id}/check-again")
+    @Operation(operationId = "checkBatchAgain", summary = "Check a batch's unpaid lines again, as a new batch")
+    BatchResponse checkAgain(@RequestAttribute(CALLER) String caller, @PathVariable String id) {
+        return api.checkAgain(actor(caller), id);
     }
 
     /** Pauses the batch: no further refund of it is sent to a provider until it is resumed. */

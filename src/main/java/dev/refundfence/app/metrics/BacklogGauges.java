@@ -84,6 +84,8 @@ class BacklogGauges {
         publishGauge("refund.provider.rate.share", keyedByTag("provider", open.rateShares()));
         publishGauge("refund.balance.missing", missingBalances(open.alerts().lowBalances()));
         publishGauge("refund.orphans.open", Map.of(Tags.empty(), open.alerts().orphans()));
+        publishGauge(
+                "refund.batch.lines.unpaid", Map.of(Tags.empty(), open.alerts().unpaidBatchLines()));
         publishGauge("refund.events.dead", Map.of(Tags.empty(), open.alerts().deadEvents()));
     }
 

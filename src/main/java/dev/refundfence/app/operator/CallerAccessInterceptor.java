@@ -66,6 +66,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/desk/batch/pause",
             "/desk/batch/resume",
             "/desk/batch/handled",
+            "/desk/batch/check-again",
             "/desk/batch/cancel",
             "/operator/v1/api-docs",
             "/operator/v1/reviews",
@@ -82,6 +83,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/operator/v1/batches/{id}/lines",
             "/operator/v1/batches/{id}/result",
             "/operator/v1/batches/{id}/start",
+            "/operator/v1/batches/{id}/check-again",
             "/operator/v1/batches/{id}/pause",
             "/operator/v1/batches/{id}/resume",
             "/operator/v1/batches/{id}/cancel");

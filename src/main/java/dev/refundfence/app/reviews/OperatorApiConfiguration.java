@@ -104,6 +104,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                         .requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/batches",
+                                "/operator/v1/batches/*/check-again",
                                 "/operator/v1/refunds",
                                 "/operator/v1/reviews/**",
                                 "/operator/v1/payments/*/*/resolutions",

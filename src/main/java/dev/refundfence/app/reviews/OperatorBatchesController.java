@@ -38,8 +38,10 @@ class OperatorBatchesController {
      * The approval of a batch.
      *
      * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
+     * @param payRepeats True confirms that the lines with the verdict {@code looks_repeated} are owed too. Otherwise the batch starts without
+     *     them, and they stay in the operators' inbox.
      */
-    record StartBody(String digest) {}
+    record StartBody(String digest, @Nullable Boolean payRepeats) {}
 
     /**
      * The request to pause or cancel a batch.
@@ -109,7 +111,16 @@ class OperatorBatchesController {
     @PostMapping("/{id}/start")
     BatchResponse startBatch(
             @PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
-        return api.start(actor(operator), id, body.digest());
+        return api.start(actor(operator), id, body.digest(), body.payRepeats());
+    }
+
+    /**
+     * Makes a new batch of the lines that this one has left unpaid, and responds with that. Another operator must approve it. A line whose
+     * refund has ended unpaid gets a successor key. A batch that has not started is cancelled.
+     */
+    @PostMapping("/{id}/check-again")
+    BatchResponse checkBatchAgain(@PathVariable String id, Principal operator) {
+        return api.checkAgain(actor(operator), id);
     }
 
     /** Pauses the batch: no further refund of it is sent to a provider. Only an operator can then resume it. */

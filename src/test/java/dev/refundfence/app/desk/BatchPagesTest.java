@@ -40,14 +40,15 @@ class BatchPagesTest {
 
     @AfterEach
     void leaveTheInbox() {
-        set("ended_at = UTC_TIMESTAMP(6)");
+        store.rows.execute("UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0 WHERE id >= " + id);
     }
 
     @Test
     void the_preview_follows_the_check_and_says_whether_the_balance_covers_the_batch() {
         assertThat(ann.open(page).text()).contains("0 of 2 lines checked");
         check();
-        assertThat(ann.open(page).text()).contains("1 refund for €15.00", "look in the provider’s dashboard");
+        assertThat(ann.open(page).text())
+                .contains("1 refund for €15.00", "Check again", "look in the provider’s dashboard");
         assertThat(ann.open("/desk/batch/lines?id=" + id).text())
                 .contains("€15.00 Will be paid", "3 pay-typo Refused operation_key is missing");
 
@@ -131,7 +132,7 @@ class BatchPagesTest {
     }
 
     @Test
-    void a_line_that_is_refused_after_the_approval_stays_in_the_inbox_until_it_is_handled() {
+    void lines_that_are_refused_before_or_after_the_approval_stay_in_the_inbox_until_they_are_handled() {
         String alert = payment + ".csv has left lines unpaid";
         check();
         bob.open(page).send("/desk/batch/approve");
@@ -139,10 +140,10 @@ class BatchPagesTest {
         while (batch().endedAt() == null) {
             assertThat(runner().advanceStartedBatches()).isTrue();
         }
-        assertThat(ann.open("/desk").text()).contains(alert, "Lines refused after the start: 1");
+        assertThat(ann.open("/desk").text()).contains(alert, "Lines not paid: 2");
 
         DeskClient.Page outdated = ann.open(page);
-        set("unhandled_lines = 2");
+        set("unhandled_lines = 3");
         assertThat(outdated.send("/desk/batch/handled", "reason", "voucher").text())
                 .contains("Nothing was changed");
         ann.open(page).send("/desk/batch/handled", "reason", "voucher");
@@ -162,20 +163,53 @@ class BatchPagesTest {
         runner().checkUploadedBatches();
 
         assertThat(preview.send("/desk/batch/approve").text()).contains("Nothing was changed", "within 7 days");
-        assertThat(ann.open("/desk").text()).contains("Lines that nobody approved in time: 1");
-        ann.open(page).send("/desk/batch/handled", "reason", "uploaded again");
+        runner().advanceStartedBatches();
+        assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
+
+        assertThat(ann.open(page).send("/desk/batch/check-again").text()).contains("The unpaid lines of batch " + id);
         assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv");
+    }
+
+    @Test
+    void the_preview_shows_both_sums_and_only_a_confirmation_approves_the_lines_that_look_repeated() {
+        long tickets = upload("tickets", List.of(ticket("a-"), ticket("b-"), ticket("c-")));
+        check();
+        DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
+        assertThat(preview.text())
+                .contains(
+                        "3 refunds for €60.00",
+                        "Payments 1",
+                        "2 lines have the payment and amount of an earlier line",
+                        "Needs a confirmation An earlier line has",
+                        "Approve and send €20.00, without those 2 lines",
+                        "Approve and send €60.00, with those 2 lines");
+
+        assertThat(preview.send("/desk/batch/approve", "payRepeats", "true").text())
+                .contains("The batch was not approved");
+        assertThat(preview.send("/desk/batch/approve").text())
+                .contains("€20.00")
+                .doesNotContain("€60.00");
+    }
+
+    private BatchLine ticket(String prefix) {
+        var request =
+                new BatchLine.Request(new OperationKey(prefix + payment), payment, 2_000L, "EUR", null, null, Map.of());
+        return new BatchLine.Parsed(2, List.of(payment), request);
     }
 
     private long upload() {
         var request =
                 new BatchLine.Request(new OperationKey("k-" + payment), payment, 1_500L, "EUR", null, null, Map.of());
-        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
         List<BatchLine> lines = List.of(
                 new BatchLine.Parsed(2, List.of(payment), request),
                 new BatchLine.Invalid(3, List.of("pay-typo"), null, "key_invalid", "operation_key is missing"));
+        return upload("", lines);
+    }
+
+    private long upload(String version, List<BatchLine> lines) {
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", List.of("payment_id"), ",");
         return new BatchUploads(store.transactions)
-                .upload(file, lines.iterator(), payment)
+                .upload(file, lines.iterator(), payment + version)
                 .batch()
                 .id();
     }

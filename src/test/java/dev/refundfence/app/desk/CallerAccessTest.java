@@ -74,10 +74,11 @@ class CallerAccessTest {
             GET /desk/batch/progress?id=$running&seen=x
             GET /desk/batch/lines?id=$batch
             GET /desk/batch/cancel?id=$batch
-            POST /desk/batch/approve id=$batch&digest=$digest&repeatsMeant=true
+            POST /desk/batch/approve id=$batch&digest=$digest
             POST /desk/batch/pause id=$running
             POST /desk/batch/resume id=$paused&seen=$pausedAt
             POST /desk/batch/handled id=$unhandled&seen=1&reason=r
+            POST /desk/batch/check-again id=$batch
             POST /desk/batch/cancel id=$batch&started=true&reason=r
             GET /operator/v1/reviews
             GET /operator/v1/refunds/shop/$review
@@ -94,6 +95,7 @@ class CallerAccessTest {
             GET /operator/v1/batches/$batch/lines
             GET /operator/v1/batches/$batch/result
             POST /operator/v1/batches/$batch/start {"digest":"$digest"}
+            POST /operator/v1/batches/$batch/check-again {}
             POST /operator/v1/batches/$running/pause {}
             POST /operator/v1/batches/$paused/resume {}
             POST /operator/v1/batches/$batch/cancel {}

@@ -71,6 +71,7 @@ class BatchUploadTest {
                         other.post(path + "/start", null, "{\"digest\":\"x\"}"),
                         other.post(path + "/pause", null, ""),
                         other.post(path + "/resume", null, ""),
+                        other.post(path + "/check-again", null, ""),
                         other.post(path + "/cancel", null, "")))
                 .extracting(Response::brief)
                 .containsOnly("404 not_found");

@@ -130,6 +130,19 @@ class BacklogGaugesTest {
     }
 
     @Test
+    void unpaid_lines_of_batches_are_added_up() {
+        scene.sql.sql("""
+                INSERT INTO batches (caller, name, header, format, state, totals, needs_approval, created_at, changed_by, changed_at,
+                    ended_at, unhandled_lines)
+                VALUES ('shop', 'a.csv', '[]', ',', 'finished', '[]', FALSE, NOW(), 'shop', NOW(), NOW(), 260),
+                    ('shop', 'b.csv', '[]', ',', 'cancelled', '[]', FALSE, NOW(), 'shop', NOW(), NOW(), 2)""").update();
+
+        gauges.refresh();
+
+        assertThat(value("refund.batch.lines.unpaid")).isEqualTo(262);
+    }
+
+    @Test
     void orphans_dead_events_and_pauses_are_shown() {
         scene.accepted();
         new EvidenceInbox(scene.transactions)

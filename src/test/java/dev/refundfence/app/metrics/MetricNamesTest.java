@@ -92,6 +92,7 @@ class MetricNamesTest {
                                         Map.of(),
                                         0,
                                         0,
+                                        1,
                                         List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
                         REGISTRY)
                 .refresh();

@@ -86,8 +86,9 @@ class DeskBatchIT {
                     .follow("Batch summer-festival.csv waits for approval")
                     .picture("batch-preview");
             bob.page.evaluate("document.querySelector('#meant').required = false");
-            assertThat(bob.press("Approve and send €7,200.00").text()).contains("The batch was not approved");
-            bob.toggle("I have checked").press("Approve and send €7,200.00");
+            assertThat(bob.press("Approve and send €7,200.00, with that line").text())
+                    .contains("The batch was not approved");
+            bob.toggle("I have checked").press("Approve and send €7,200.00, with that line");
 
             // Her page follows by itself.
             awaitText(ann.open(page), "Our balance at Stripe is too low");

@@ -195,6 +195,7 @@ class DeskNewRefundIT {
                     "batch/pause",
                     "batch/resume",
                     "batch/handled",
+                    "batch/check-again",
                     "batch/cancel",
                     "batch/topped-up",
                     "new-refund/provider",

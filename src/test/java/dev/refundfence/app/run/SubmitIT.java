@@ -70,14 +70,14 @@ class SubmitIT {
         killOnceStarted(file, batch.lines());
         shop.allowSends(true);
 
-        assertThat(refunds("submit", "--yes", file))
+        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
                 .contains("uploaded before", "finished: " + accepted + " paid, " + batch.refused() + " refused")
                 .endsWith("exit 1");
         assertThat(moved(batch)).isEqualTo(accepted);
 
         // A new export has other bytes, and so is a new batch.
         Files.writeString(file, "\n", StandardOpenOption.APPEND);
-        assertThat(refunds("submit", "--yes", file))
+        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
                 .contains(accepted + " skipped")
                 .doesNotContain("uploaded before");
         assertThat(shop.count("ready") + shop.count("running")).isZero();
@@ -101,7 +101,7 @@ class SubmitIT {
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CALLER", stack.caller().caller(),
                 "REFUNDS_SECRET", stack.caller().secret());
-        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", file);
+        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--pay-repeats", file);
         try {
             awaits(
                     lines,

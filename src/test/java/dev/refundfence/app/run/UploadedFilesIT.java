@@ -81,9 +81,11 @@ class UploadedFilesIT {
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
 
         assertThat(refunds("submit", "--yes", file)).contains("--pay-repeats").endsWith("exit 4");
+        assertThat(refunds("submit", "--yes", "--skip-repeats", file)).endsWith("exit 1");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
 
-        assertThat(refunds("submit", "--yes", "--pay-repeats", file)).endsWith("exit 0");
+        assertThat(refunds("submit", "--yes", "--check-again", "--pay-repeats", file))
+                .endsWith("exit 0");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L, 500L);
     }
 
@@ -133,11 +135,12 @@ class UploadedFilesIT {
                 done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
         shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
         Batch checked = done(batches.status(id));
-        assertThat(checked.totals()).containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR")));
+        assertThat(checked.totals())
+                .containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR"), 1, 0, new Money(0, "EUR")));
         assertThat(batches.start(id, "another")).hasFieldOrPropertyWithValue("code", "digest_differs");
         shop.allowSendsTo("stripe", false);
         try {
-            done(batches.start(id, checked.digest()));
+            done(batches.startWithRepeats(id, checked.digest()));
             assertThat(done(batches.pause(id)).pauseReason()).isEqualTo("caller");
             assertThat(done(batches.resume(id)).state()).isEqualTo("running");
             done(batches.cancel(id));

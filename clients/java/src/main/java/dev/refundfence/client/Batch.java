@@ -31,8 +31,15 @@ public record Batch(
         Map<String, Long> linesByOutcome,
         boolean hasEnded) {
 
-    /** The number and the sum of the payable lines of one provider and currency. */
-    public record Total(String provider, long lines, Money amount) {}
+    /**
+     * The number and the sum of the payable lines of one provider and currency.
+     *
+     * @param payments how many payments the checked lines are for
+     * @param repeatedLines how many of {@code lines} look repeated, and are paid only by {@link BatchClient#startWithRepeats}
+     * @param repeatedAmount their part of {@code amount}
+     */
+    public record Total(
+            String provider, long lines, Money amount, long payments, long repeatedLines, Money repeatedAmount) {}
 
     static Batch fromJson(String json) {
         JsonFields fields = JsonFields.parse(json);
@@ -47,7 +54,10 @@ public record Batch(
                         .map(total -> new Total(
                                 total.text("provider"),
                                 total.integer("lines"),
-                                new Money(total.integer("amount_minor"), total.text("currency"))))
+                                new Money(total.integer("amount_minor"), total.text("currency")),
+                                total.integer("payments"),
+                                total.integer("repeated_lines"),
+                                new Money(total.integer("repeated_minor"), total.text("currency"))))
                         .toList(),
                 preview.object("verdicts").integerMap(),
                 fields.object("progress").object("outcomes").integerMap(),

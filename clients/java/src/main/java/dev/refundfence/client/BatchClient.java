@@ -17,6 +17,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Map;
 
 /**
  * Uploads files of refunds, and controls their batches (docs/how-to/submit-files.md). Get one from
@@ -71,9 +72,25 @@ public final class BatchClient {
         return toResult(http.call("GET", BATCHES_PATH + "/" + id, null, NO_BODY));
     }
 
-    /** Starts to pay a checked batch. Pass the {@link Batch#digest} of the snapshot whose totals you have reviewed. */
+    /**
+     * Starts to pay a checked batch, without the lines that look repeated. Pass the {@link Batch#digest} of the snapshot whose totals you have
+     * reviewed.
+     */
     public Result start(long id, String digest) {
         return postCommand(id, "start", HttpRefundClient.toJson(Collections.singletonMap("digest", digest)));
+    }
+
+    /** As {@link #start}, but confirms that the lines with the verdict {@code looks_repeated} are owed too, and pays them. */
+    public Result startWithRepeats(long id, String digest) {
+        return postCommand(id, "start", HttpRefundClient.toJson(Map.of("digest", digest, "pay_repeats", true)));
+    }
+
+    /**
+     * Makes a new batch of the lines that this one has left unpaid, and returns that. It pays nothing before its own {@link #start}. A line
+     * whose refund has ended unpaid gets a successor key. Refused while lines wait for their check or their turn.
+     */
+    public Result checkAgain(long id) {
+        return postCommand(id, "check-again", NO_BODY);
     }
 
     /** Pauses the batch. Lines that have not yet been sent to the payment provider wait until {@link #resume}. */

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
  * @param acceptedLines how many lines come before the first that has yet to become a refund
- * @param unhandledLines how many lines were refused after the batch's start, or waited in vain for its approval, and are not marked as handled yet
+ * @param unhandledLines how many lines the batch has left unpaid, until somebody checks them again or marks them as handled. They are
+ *     counted in the background, once no line waits for its turn
+ * @param mayBeCheckedAgain whether the batch's state allows {@link Batches#checkAgain}
+ * @param sourceId the batch whose unpaid lines this one has; null for an uploaded file
  * @param needsApproval whether an approver must approve it; if not, its caller starts it. Final once the batch is checked
  * @param digest a hash of the file and its sums. The request to start must repeat it, to show which preview was seen; null until the batch
  *     is checked
@@ -44,6 +47,8 @@ public record Batch(
         int checkedLines,
         int acceptedLines,
         int unhandledLines,
+        boolean mayBeCheckedAgain,
+        @Nullable Long sourceId,
         boolean needsApproval,
         @Nullable String digest,
         @Nullable String approvedBy,
@@ -68,6 +73,8 @@ public record Batch(
                 row.getCheckedLines(),
                 row.getAcceptedLines(),
                 row.getUnhandledLines(),
+                BatchRows.mayBeCheckedAgain(row),
+                row.getSourceId(),
                 row.getNeedsApproval(),
                 row.getDigest(),
                 row.getApprovedBy(),

@@ -30,7 +30,6 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,7 +68,9 @@ record BatchAcceptance(
     private static final int MINUTES_OF_ROOM_FOR_RETRIES = 10;
     private static final int LINES_PER_STEP = 50;
     private static final String PAYMENT_CHANGED_MESSAGE =
-            "payment_id: money has left the payment or come back since the check; if this line is still owed, upload it again with the same key";
+            "payment_id: money has left the payment or come back since the check; if this line is still owed, check the batch again";
+    private static final String REPEAT_UNCONFIRMED_MESSAGE =
+            "the line looks repeated, and the batch was started without such lines; if it is owed, check the batch again and confirm it";
 
     private enum LineStep {
         DONE,
@@ -191,14 +192,16 @@ record BatchAcceptance(
             if (row == null || !line.stopWaiting(sql)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
-            noteLineOfCancelledBatch(sql, line);
             noteRefusedLinesOfNewPayment(sql, line);
             boolean hasChanged = hasMoneyChanged(sql, line);
-            if (hasChanged && !mayHaveRun) {
-                refuse(sql, row, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
-            } else if (!storeRefundOrRefusal(sql, row, line, registration)) {
+            boolean isUnconfirmed = isUnconfirmedRepeat(sql, line);
+            if (isUnconfirmed && !mayHaveRun) {
+                refuse(sql, line, LineResult.REPEAT_UNCONFIRMED, REPEAT_UNCONFIRMED_MESSAGE);
+            } else if (hasChanged && !mayHaveRun) {
+                refuse(sql, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
+            } else if (!storeRefundOrRefusal(sql, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
-            } else if (hasChanged) {
+            } else if (hasChanged || isUnconfirmed) {
                 cancelUnlessPaid(sql, line);
             }
             if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
@@ -206,6 +209,11 @@ record BatchAcceptance(
             }
             return TransactionResult.commit(LineStep.DONE);
         });
+    }
+
+    /** False if the line's key is taken, because the line then pays nothing. */
+    private boolean isUnconfirmedRepeat(DSLContext sql, CheckedLine line) {
+        return line.verdict() == LineVerdict.LOOKS_REPEATED && !batch.getPaysRepeats() && findRefund(sql, line) == null;
     }
 
     /**
@@ -248,8 +256,7 @@ record BatchAcceptance(
      * Returns false if the line exceeds the daily limit; the transaction must then be rolled back. {@code registration} is null unless the
      * line carries its payment.
      */
-    private boolean storeRefundOrRefusal(
-            DSLContext sql, BatchesRecord row, CheckedLine line, @Nullable RegisterAnswer registration) {
+    private boolean storeRefundOrRefusal(DSLContext sql, CheckedLine line, @Nullable RegisterAnswer registration) {
         switch (intake.acceptBatchLine(sql, batchTerms(), toRefundRequest(line))) {
             case AcceptAnswer.Accepted accepted -> {}
             case AcceptAnswer.AlreadyAccepted known -> {
@@ -257,16 +264,16 @@ record BatchAcceptance(
                 noteIfOperatorsMayReject(sql, line);
             }
             case AcceptAnswer.Conflict conflict ->
-                refuse(sql, row, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                refuse(sql, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused
             when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;
             }
             case AcceptAnswer.Refused refused
             when registration instanceof RegisterAnswer.Refused cause ->
-                refuse(sql, row, line, cause.code().word(), cause.message());
+                refuse(sql, line, cause.code().word(), cause.message());
             case AcceptAnswer.Refused refused ->
-                refuse(sql, row, line, refused.code().word(), refused.message());
+                refuse(sql, line, refused.code().word(), refused.message());
         }
         return true;
     }
@@ -280,11 +287,9 @@ record BatchAcceptance(
                 : null;
     }
 
-    private void refuse(DSLContext sql, BatchesRecord row, CheckedLine line, String code, String message) {
+    private void refuse(DSLContext sql, CheckedLine line, String code, String message) {
         line.storeRefused(sql, code, message);
         noteRefusal(sql, line);
-        row.setUnhandledLines(row.getUnhandledLines() + 1);
-        row.update();
     }
 
     private void pauseForDailyLimit() {
@@ -333,32 +338,6 @@ record BatchAcceptance(
         LockedPayment payment = lockPayment(sql, line);
         if (payment != null) {
             payment.recordRefusalOfRequestMadeAt(batch.getCreatedAt());
-        }
-    }
-
-    /**
-     * A cancel leaves no note on the payments of the lines that it stops, so the line that repeats one brings that note. For example, a
-     * batch is cancelled before its line of 30.00, support pays 20.00 and 10.00, and the corrected file comes. Those two payouts must count
-     * as newer than the request. Without such money there is no note, because it would cost the payment's later refunds reviews.
-     */
-    private void noteLineOfCancelledBatch(DSLContext sql, CheckedLine line) {
-        Instant uploadedAt = sql.select(DSL.min(BATCHES.CREATED_AT))
-                .from(BATCHES.forceIndex("ix_batches_caller"))
-                .straightJoin(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                .on(
-                        BATCH_VERDICTS.BATCH_ID.eq(BATCHES.ID),
-                        BATCH_VERDICTS.PAYMENT_ID.eq(line.checked().getPaymentId()))
-                .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.ne(batch.getId()))
-                .and(BATCHES.STATE.eq(BatchState.CANCELLED))
-                .and(BATCHES.STARTED_AT.isNotNull())
-                .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
-                .fetchSingle()
-                .value1();
-        LockedPayment payment = lockPayment(sql, line);
-        if (uploadedAt != null
-                && payment != null
-                && new SeenMoney(payment.allBooks(), batch.getId(), uploadedAt).hasOutflowSinceUpload()) {
-            payment.recordRefusalOfRequestMadeAt(uploadedAt);
         }
     }
 
@@ -421,7 +400,12 @@ record BatchAcceptance(
                 asked.payment(),
                 asked.amountMinor() == null,
                 null);
+        boolean isConfirmed = batch.getStartedAt() != null && batch.getPaysRepeats();
         return new RefundIntake.BatchRequest(
-                request, CheckedLine.providerPaymentRef(checked), checked.getNewestChecked());
+                request,
+                CheckedLine.providerPaymentRef(checked),
+                checked.getNewestChecked(),
+                checked.getFirstAskedAt(),
+                isConfirmed ? checked.getShownOutsideMinor() : null);
     }
 }

@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
@@ -38,6 +39,7 @@ import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -249,7 +251,7 @@ final class BatchCheck {
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
                 .fetchGroups(BATCH_LINES.OPERATION_KEY, first);
-        existingRefundsByKey = Jobs.findAll(sql, batch.getCaller(), keys);
+        existingRefundsByKey = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
         return lines;
     }
 
@@ -309,7 +311,6 @@ final class BatchCheck {
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        var key = new RefundKey(caller, line.key());
         if (payment == null) {
             CheckedLine.markRefused(
                     verdict,
@@ -345,6 +346,7 @@ final class BatchCheck {
         }
         verdict.setAmountMinor(amountMinor);
         var amount = new Money(amountMinor, verdict.getCurrency());
+        var key = stored == null ? new RefundKey(caller, line.key()) : Jobs.key(stored);
         var request = new ValidRefundRequest(
                 key,
                 row.getPaymentId(),
@@ -355,6 +357,12 @@ final class BatchCheck {
                 null);
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
+        } else if (SuccessorKeys.hasEndedUnpaid(stored)) {
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.KEY_ENDED_UNPAID,
+                    "operation_key: its refund is " + stored.getState().word()
+                            + "; if it is still owed, check this batch again, which gives the line a successor key");
         } else if (RefundIntake.isRepeatOf(stored, request)) {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
@@ -400,21 +408,23 @@ final class BatchCheck {
         }
         long minor = request.amount().minor();
         List<String> group = List.of(verdict.getProvider(), verdict.getCurrency());
-        BatchReports.Total total = totals.get(group);
-        long sum = minor + (total == null ? 0 : total.amount().minor());
-        if (sum > Money.MAX_MINOR) {
+        BatchReports.Total total =
+                totals.getOrDefault(group, BatchReports.Total.none(verdict.getProvider(), verdict.getCurrency()));
+        if (minor + total.amount().minor() > Money.MAX_MINOR) {
             CheckedLine.markRefused(
                     verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
             return;
         }
-        int lines = total == null ? 1 : total.lines() + 1;
-        totals.put(
-                group,
-                new BatchReports.Total(verdict.getProvider(), lines, new Money(sum, verdict.getCurrency()), null, 0));
-        verdict.setVerdict(
-                payments.mayBePaidOrPlanned(payment, minor, batch.getCreatedAt())
-                        ? LineVerdict.LOOKS_REPEATED
-                        : LineVerdict.READY);
+        boolean isAll = request.all();
+        Repeat repeat = payments.findRepeat(payment, minor, isAll, batch);
+        boolean repeatsEarlierLine = !isAll && payments.hasEarlierLine(verdict.getPaymentId(), minor);
+        totals.put(group, total.plusLine(minor, payment.earlierLinesMinor == 0, repeat != null, repeatsEarlierLine));
+        verdict.setVerdict(repeat == null ? LineVerdict.READY : LineVerdict.LOOKS_REPEATED);
+        verdict.setCode(LowerCaseEnum.wordOrNull(repeat));
+        verdict.setMessage(repeat == null ? null : repeat.message);
+        verdict.setShownOutsideMinor(repeat == Repeat.MAY_BE_PAID ? payment.row.getOutsideMinor() : null);
+        verdict.setFirstAskedAt(payments.firstAskedAt(payment, batch));
+        payments.noteLine(verdict.getPaymentId(), minor, verdict.getVerdict());
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);
@@ -437,9 +447,10 @@ final class BatchCheck {
             row.setTotals(BatchRows.toJson(sums));
             row.setNeedsApproval(needsApproval);
             if (isComplete) {
-                row.setDigest(Sha256.hex(BatchRows.toJson(List.of(
+                row.setDigest(Sha256.hex(BatchRows.toJson(Arrays.<@Nullable Object>asList(
                         row.getCaller(),
                         row.getSha256(),
+                        row.getSourceId(),
                         sums,
                         BatchReports.countByVerdict(sql, row.getId()),
                         needsApproval))));
@@ -453,11 +464,7 @@ final class BatchCheck {
 
     private BatchReports.Total withBalanceAndSendingTime(BatchReports.Total total) {
         String provider = total.provider();
-        return new BatchReports.Total(
-                provider,
-                total.lines(),
-                total.amount(),
-                providers.merchantBalance(provider, total.amount().currency()),
-                total.lines() * providers.secondsPerRefund(provider));
+        return total.withProviderFacts(
+                providers.merchantBalance(provider, total.amount().currency()), providers.secondsPerRefund(provider));
     }
 }

@@ -48,5 +48,9 @@ public sealed interface BatchLine {
         public Request {
             metadata = Map.copyOf(metadata);
         }
+
+        Request withKey(OperationKey other) {
+            return new Request(other, paymentId, amountMinor, currency, payment, reason, metadata);
+        }
     }
 }

@@ -19,7 +19,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
@@ -59,17 +58,64 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             List.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.REFUSAL_UNCLEAR);
 
     /**
-     * The payable lines of one provider and currency, as they were checked.
+     * The payable lines of one provider and currency, as they were checked. A start that does not confirm the lines that look repeated
+     * takes those out.
      *
      * @param balanceMinor the merchant's balance at that provider when the check ended; null if the provider does not show that
      * @param seconds how long sending these lines takes if they get the provider's whole rate limit
+     * @param payments how many payments the checked lines are for
+     * @param repeatedLines how many of {@code lines} look repeated, and are paid only if the start confirms them
+     * @param repeatedMinor their part of {@code amount}
+     * @param repeatsInFile how many of {@code repeatedLines} have the payment and amount of an earlier line
      */
     public record Total(
             String provider,
             int lines,
             Money amount,
             @Nullable Long balanceMinor,
-            double seconds) {}
+            double seconds,
+            int payments,
+            int repeatedLines,
+            long repeatedMinor,
+            int repeatsInFile) {
+
+        static Total none(String provider, String currency) {
+            return new Total(provider, 0, new Money(0, currency), null, 0, 0, 0, 0, 0);
+        }
+
+        Total plusLine(long minor, boolean isOfNewPayment, boolean looksRepeated, boolean repeatsEarlierLine) {
+            return new Total(
+                    provider,
+                    lines + 1,
+                    new Money(amount.minor() + minor, amount.currency()),
+                    balanceMinor,
+                    seconds,
+                    payments + (isOfNewPayment ? 1 : 0),
+                    repeatedLines + (looksRepeated ? 1 : 0),
+                    repeatedMinor + (looksRepeated ? minor : 0),
+                    repeatsInFile + (repeatsEarlierLine ? 1 : 0));
+        }
+
+        Total withProviderFacts(@Nullable Long balance, double secondsPerRefund) {
+            return new Total(
+                    provider,
+                    lines,
+                    amount,
+                    balance,
+                    lines * secondsPerRefund,
+                    payments,
+                    repeatedLines,
+                    repeatedMinor,
+                    repeatsInFile);
+        }
+
+        /** What is paid if the lines that look repeated are not confirmed. */
+        public Total withoutRepeats() {
+            int left = lines - repeatedLines;
+            var sum = new Money(amount.minor() - repeatedMinor, amount.currency());
+            return new Total(provider, left, sum, balanceMinor, seconds * left / Math.max(1, lines), payments, 0, 0, 0);
+        }
+    }
 
     /**
      * What the validation of the lines has found; incomplete while the batch is being checked.
@@ -226,7 +272,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * thread has died, or a provider does not answer. A batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
-        return sql
+        List<Long> counting = sql.select(BATCHES.ID)
+                .from(BATCHES.forceIndex("ix_batches_recount"))
+                .where(BATCHES.RECOUNT_LINE.isNotNull(), BATCHES.RUNNER_UNTIL.lt(since))
+                .fetch(BATCHES.ID);
+        Stream<Long> open = sql
                 .selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
                 .and(BATCHES.STATE.in(BatchState.CHECKING, BatchState.RUNNING, BatchState.CANCELLED))
@@ -234,8 +284,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .fetch()
                 .stream()
                 .filter(row -> !waitsForItsRefunds(sql, row, since))
-                .map(BatchesRecord::getId)
-                .toList();
+                .map(BatchesRecord::getId);
+        return Stream.concat(open, counting.stream()).distinct().toList();
     }
 
     private static boolean waitsForItsRefunds(DSLContext sql, BatchesRecord row, Instant since) {
@@ -284,6 +334,10 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return transactions.read(sql -> sql.select(DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR), BATCH_VERDICTS.CURRENCY)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id), BATCH_VERDICTS.WAITING_AT.eq(provider))
+                .and(
+                        fetchBatchRow(sql, id).getPaysRepeats()
+                                ? DSL.noCondition()
+                                : BATCH_VERDICTS.VERDICT.eq(LineVerdict.READY))
                 .groupBy(BATCH_VERDICTS.CURRENCY)
                 .orderBy(BATCH_VERDICTS.CURRENCY)
                 .fetch(sum -> new Money(sum.value1().longValueExact(), sum.value2())));
@@ -317,20 +371,29 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return transactions.read(sql -> {
             BatchesRecord batch = fetchBatchRow(sql, id);
             List<CheckedLine> lines = CheckedLine.readPage(sql, id, verdict, afterLine, limit);
-            Map<String, RefundJobsRecord> refunds = Jobs.findAll(
-                    sql,
-                    batch.getCaller(),
-                    lines.stream()
-                            .flatMap(line -> Stream.ofNullable(line.key()))
-                            .toList());
+            List<String> keys = lines.stream()
+                    .flatMap(line -> Stream.ofNullable(line.key()))
+                    .toList();
+            Map<String, RefundJobsRecord> refunds = Jobs.findAll(sql, batch.getCaller(), keys);
+            Map<String, RefundJobsRecord> latest = SuccessorKeys.followSuccessors(sql, batch.getCaller(), refunds);
             return lines.stream()
-                    .map(line -> toLineResult(
-                            batch, line, line.verdict() == LineVerdict.REFUSED ? null : refunds.get(line.key())))
+                    .map(line -> switch (line.verdict()) {
+                        case REFUSED, ALREADY_REFUNDED -> toLineResult(batch, line, null, null);
+                        case KNOWN, DUPLICATE ->
+                            toLineResult(batch, line, latest.get(line.key()), latest.get(line.key()));
+                        case READY, LOOKS_REPEATED ->
+                            toLineResult(batch, line, refunds.get(line.key()), latest.get(line.key()));
+                    })
                     .toList();
         });
     }
 
-    private static LineResult toLineResult(BatchesRecord batch, CheckedLine line, @Nullable RefundJobsRecord refund) {
+    /** {@code latest} is {@code refund}, or its successor if it has one. */
+    private static LineResult toLineResult(
+            BatchesRecord batch,
+            CheckedLine line,
+            @Nullable RefundJobsRecord refund,
+            @Nullable RefundJobsRecord latest) {
         BatchVerdictsRecord checked = line.checked();
         LineResult.Outcome outcome;
         if (!line.verdict().isPayable()) {
@@ -347,14 +410,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
                     : refund.getFailureCode();
         }
-        if (refund != null && line.verdict() == LineVerdict.KNOWN) {
-            boolean isUnpaid = refund.getClosedAt() != null
-                    && refund.getState() != RefundState.SUCCEEDED
-                    && !TransitionCause.PAID_ANOTHER_WAY.word().equals(code);
-            message = isUnpaid
-                    ? "operation_key: its refund is " + refund.getState().word()
-                            + " and stays so; if it is still owed, use a new key"
-                    : "operation_key: it was asked for before, and is not paid again";
+        if (latest != null && line.verdict() != LineVerdict.DUPLICATE) {
+            message = explainRefund(line, latest);
         }
         return new LineResult(
                 checked.getLine(),
@@ -369,6 +426,19 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 message,
                 refund == null ? null : refund.getState(),
                 refund == null ? null : refund.getProviderRefundId());
+    }
+
+    private static @Nullable String explainRefund(CheckedLine line, RefundJobsRecord latest) {
+        if (SuccessorKeys.hasEndedUnpaid(latest)) {
+            return "operation_key: its refund is " + latest.getState().word()
+                    + "; if it is still owed, check the batch again";
+        }
+        if (!latest.getOperationKey().equals(line.key())) {
+            return "operation_key: its refund ended unpaid, and was asked for again as " + latest.getOperationKey();
+        }
+        return line.verdict() == LineVerdict.KNOWN
+                ? "operation_key: it was asked for before, and is not paid again"
+                : null;
     }
 
     /** The line's uploaded cells. After its personal content was erased, all but the operation key are empty. */

@@ -36,6 +36,11 @@ final class BatchRows {
         return handledLines < row.getLineCount();
     }
 
+    /** Whether all lines are checked, and none can become a refund any more unless somebody starts the batch. */
+    static boolean mayBeCheckedAgain(BatchesRecord row) {
+        return row.getDigest() != null && (row.getState() == BatchState.CHECKED || !hasLinesToAcceptOrCancel(row));
+    }
+
     static int countPayableLines(BatchesRecord row) {
         return totals(row).stream().mapToInt(BatchReports.Total::lines).sum();
     }

@@ -64,14 +64,17 @@ public final class BatchRunner {
                         .and(BATCHES.CHECK_RETRY_AT.isNull().or(BATCHES.CHECK_RETRY_AT.le(DatabaseClock.NOW)))
                         .or(IS_EXPIRED_PREVIEW),
                 batch -> switch (batch.getState()) {
-                    case CHECKING -> new BatchCheck(transactions, intake, providers, batch).checkChunk();
+                    case CHECKING ->
+                        batch.getSourceLine() == null
+                                ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
+                                : stepUnpaidLines(batch, UnpaidLines::copyChunk);
                     case CHECKED -> cancelExpiredPreview(batch.getId());
                     default -> new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId());
                 });
     }
 
     /**
-     * Its lines stay in the inbox if they waited for an approver. A caller hears of the cancel by the event {@code batch.finished}. If a
+     * Its lines stay in the inbox if they waited for an approver, or were to be checked again. A caller hears of the cancel by the event {@code batch.finished}. If a
      * failover may have lost the batch's start, a cancel would have every line looked up, so that is left to people.
      */
     private boolean cancelExpiredPreview(long id) {
@@ -81,18 +84,31 @@ public final class BatchRunner {
                     || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
                 return TransactionResult.rollBack(false);
             }
-            row.setUnhandledLines(row.getNeedsApproval() ? BatchRows.countPayableLines(row) : 0);
+            if (row.getNeedsApproval() || row.getSourceId() != null) {
+                new UnpaidLines(sql, row).beginCount();
+            }
             String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
             BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
         });
     }
 
-    /** Gives each started batch a due state change, or accepts or cancels some lines. Calls no provider. True if any batch made progress. */
+    /**
+     * Gives each started batch a due state change, or accepts or cancels some lines, and counts some unpaid lines. Calls no provider. True if
+     * any batch made progress.
+     */
     public boolean advanceStartedBatches() {
-        return stepEachBatch(
+        boolean moved = stepEachBatch(
                 BATCHES.STATE.in(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED),
                 this::advanceStartedBatch);
+        List<BatchesRecord> counting = transactions.read(
+                sql -> sql.fetch(BATCHES.forceIndex("ix_batches_recount"), BATCHES.RECOUNT_LINE.isNotNull()));
+        return stepEach(counting, batch -> stepUnpaidLines(batch, UnpaidLines::countChunk)) || moved;
+    }
+
+    private boolean stepUnpaidLines(BatchesRecord batch, Predicate<UnpaidLines> step) {
+        return transactions.writeHousekeeping(sql ->
+                step.test(new UnpaidLines(sql, Objects.requireNonNull(BatchRows.lock(sql, batch.getId())))));
     }
 
     private boolean stepEachBatch(Condition which, Predicate<BatchesRecord> step) {
@@ -103,8 +119,12 @@ public final class BatchRunner {
                         BATCHES.RUNNER.eq(runnerId),
                         BATCHES.RUNNER_UNTIL.le(DatabaseClock.NOW)))
                 .fetch());
+        return stepEach(open, step);
+    }
+
+    private boolean stepEach(List<BatchesRecord> batches, Predicate<BatchesRecord> step) {
         boolean moved = false;
-        for (BatchesRecord batch : open) {
+        for (BatchesRecord batch : batches) {
             try {
                 if (step.test(batch)) {
                     moved = true;
@@ -126,7 +146,9 @@ public final class BatchRunner {
         }
         boolean changed = transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            return new BatchStateMonitor(sql, row).applyDueChange(database == null ? 0 : database.getEpoch())
+            boolean hasNewState =
+                    new BatchStateMonitor(sql, row).applyDueChange(database == null ? 0 : database.getEpoch());
+            return new UnpaidLines(sql, row).beginCountIfDue() || hasNewState
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });

@@ -48,7 +48,7 @@ public record BatchUploads(Transactions transactions) {
      */
     public record FileInfo(Caller caller, @Nullable String operator, String name, List<String> header, String format) {}
 
-    /** {@code isNew} is false if the caller had already uploaded an identical file; {@code batch} is then that earlier batch. */
+    /** {@code isNew} is false if the caller had already uploaded an identical file; {@code batch} is then that earlier batch, or the one that checks it again. */
     public record Uploaded(Batch batch, boolean isNew) {}
 
     /**
@@ -63,7 +63,11 @@ public record BatchUploads(Transactions transactions) {
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        long id = transactions.write(sql -> insertBatch(sql, file));
+        long id = transactions.write(sql -> {
+            BatchesRecord row = newRow(sql, file);
+            row.insert();
+            return row.getId();
+        });
         int stored = 0;
         while (lines.hasNext()) {
             List<BatchLinesRecord> chunk = new ArrayList<>();
@@ -85,7 +89,8 @@ public record BatchUploads(Transactions transactions) {
                 .map(first -> new Uploaded(Batch.of(first), false));
     }
 
-    private static long insertBatch(DSLContext sql, FileInfo file) {
+    /** A batch without lines, not inserted yet. */
+    static BatchesRecord newRow(DSLContext sql, FileInfo file) {
         Instant now = DatabaseClock.read(sql);
         BatchesRecord row = sql.newRecord(BATCHES);
         row.setCaller(file.caller().value());
@@ -99,8 +104,7 @@ public record BatchUploads(Transactions transactions) {
         row.setCreatedAt(now);
         row.setChangedBy(new Batches.Actor(file.caller(), file.operator()).name());
         row.setChangedAt(now);
-        row.insert();
-        return row.getId();
+        return row;
     }
 
     private static BatchLinesRecord toLineRow(Caller caller, long id, int position, BatchLine line) {

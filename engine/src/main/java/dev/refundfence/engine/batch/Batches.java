@@ -15,6 +15,7 @@ import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.CommitUnknownException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
@@ -113,8 +114,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * reviewer. A caller can start only a batch that needs no approval.
      *
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
+     * @param payRepeats whether the actor confirms the lines that look repeated. If not, they are refused, and stay in the inbox
      */
-    public Answer start(long id, Actor actor, String digest) {
+    public Answer start(long id, Actor actor, String digest, boolean payRepeats) {
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
@@ -131,8 +133,12 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return refuse(
                         RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
             }
+            List<BatchReports.Total> totals = BatchRows.totals(row);
+            boolean skipsRepeats = !payRepeats && totals.stream().anyMatch(total -> total.repeatedLines() > 0);
             if (row.getStartedAt() != null) {
-                return null;
+                return skipsRepeats || (payRepeats && !row.getPaysRepeats())
+                        ? refuse(RefusalReason.WRONG_STATE, "pay_repeats: the batch was started with the other choice")
+                        : null;
             }
             if (operator == null && row.getNeedsApproval()) {
                 return refuse(
@@ -144,6 +150,11 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                         RefusalReason.AUTHOR_REMOVED,
                         row.getUploadedBy()
                                 + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
+            }
+            if (skipsRepeats) {
+                row.setPaysRepeats(false);
+                row.setTotals(BatchRows.toJson(
+                        totals.stream().map(BatchReports.Total::withoutRepeats).toList()));
             }
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
@@ -213,10 +224,74 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /**
-     * Records that an operator has dealt with the lines that were refused after the start. For example, Bob approves 300 tickets, and
+     * Makes a new batch of the lines that this one has left unpaid, and answers with that. It is filled and checked in the background, and
+     * must be started like a file that the actor has uploaded. A batch that has not started is cancelled. A repeated command answers with
+     * the same new batch, unless that is cancelled, or this one is in the inbox again.
+     */
+    public Answer checkAgain(long id, Actor actor) {
+        String operator = actor.operator();
+        if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.REVIEWER)) {
+            return refuse(RefusalReason.NOT_ALLOWED, "checking a batch again needs the role reviewer");
+        }
+        return runCommand(id, actor, (sql, row) -> {
+            if (operator == null && row.getUploadedBy() != null) {
+                return refuse(RefusalReason.NOT_ALLOWED, "only an operator can check an operator's batch again");
+            }
+            if (!BatchRows.mayBeCheckedAgain(row)) {
+                return refuse(
+                        RefusalReason.WRONG_STATE,
+                        "lines of the batch still wait for their check or their turn; check it again when none does");
+            }
+            BatchesRecord earlier = findLastRecheck(sql, row);
+            if (earlier != null && earlier.getState() != BatchState.CANCELLED && row.getUnhandledLines() == 0) {
+                return new Answer.Done(Batch.of(earlier));
+            }
+            if (row.getState() == BatchState.CHECKED
+                    && BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
+                return refuse(
+                        RefusalReason.WRONG_STATE,
+                        "a failover may have lost this batch's start, so its lines must be looked up: start or cancel it first");
+            }
+            auditIfByOperator(sql, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
+            return new Answer.Done(Batch.of(insertRecheck(sql, row, actor)));
+        });
+    }
+
+    private static @Nullable BatchesRecord findLastRecheck(DSLContext sql, BatchesRecord source) {
+        return sql.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
+                .where(BATCHES.CALLER.eq(source.getCaller()), BATCHES.ID.gt(source.getId()))
+                .and(BATCHES.SOURCE_ID.eq(source.getId()))
+                .orderBy(BATCHES.ID.desc())
+                .limit(1)
+                .fetchOne();
+    }
+
+    /** The new batch takes over the file's hash, so that the same file leads to the new preview, and not to the old refusals. */
+    private static BatchesRecord insertRecheck(DSLContext sql, BatchesRecord source, Actor actor) {
+        Batch old = Batch.of(source);
+        BatchesRecord row = BatchUploads.newRow(
+                sql, new BatchUploads.FileInfo(old.caller(), actor.operator(), old.name(), old.header(), old.format()));
+        row.setState(BatchState.CHECKING);
+        row.setSha256(source.getSha256());
+        row.setSourceId(source.getId());
+        row.setSourceLine(0);
+        row.setFirstUploadedAt(Objects.requireNonNullElse(source.getFirstUploadedAt(), source.getCreatedAt()));
+        new UnpaidLines(sql, source).leaveInbox();
+        source.setSha256(null);
+        if (source.getState() == BatchState.CHECKED) {
+            BatchRows.changeToCancelled(sql, source, false, actor.name(), "its lines are checked again in a new batch");
+        } else {
+            source.update();
+        }
+        row.insert();
+        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
+    }
+
+    /**
+     * Records that an operator has dealt with the lines that the batch has left unpaid. For example, Bob approves 300 tickets, and
      * one is refunded in the dashboard before its turn. The batch stays in the inbox until somebody has looked at that line.
      *
-     * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If more were refused since, nothing changes
+     * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If that number has changed since, nothing changes
      */
     public Answer markHandled(long id, String operator, int seenLines, String reason) {
         return runCommand(id, Actor.operator(operator), (sql, row) -> {
@@ -224,7 +299,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return null;
             }
             if (row.getUnhandledLines() != seenLines) {
-                return refuse(RefusalReason.WRONG_STATE, "more lines were refused meanwhile; look at them first");
+                return refuse(RefusalReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
             }
             row.setUnhandledLines(0);
             row.update();
@@ -234,7 +309,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private interface Command {
-        /** Changes the locked row. Returns null on success, or a refusal if it has written nothing. */
+        /** Changes the locked row. Returns null to answer with that batch. Before a refusal it must write nothing. */
         @Nullable
         Answer apply(DSLContext sql, BatchesRecord row);
     }
@@ -252,8 +327,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                     || (actor.operator() == null && !new Caller(row.getCaller()).equals(actor.caller()))) {
                 return refuse(RefusalReason.NOT_FOUND, "there is no batch " + id);
             }
-            Answer refusal = command.apply(sql, row);
-            return refusal == null ? new Answer.Done(Batch.of(row)) : refusal;
+            Answer answer = command.apply(sql, row);
+            return answer == null ? new Answer.Done(Batch.of(row)) : answer;
         });
     }
 
@@ -294,7 +369,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         if (operator != null) {
             String detail = "batch " + row.getId() + " of " + row.getCaller() + ", " + row.getLineCount() + " lines"
                     + BatchRows.totals(row).stream()
-                            .map(total -> ", " + total.amount() + " at " + total.provider())
+                            .map(total -> ", " + total.amount() + " at " + total.provider()
+                                    + (total.repeatedLines() == 0
+                                            ? ""
+                                            : " (" + total.repeatedLines() + " lines look repeated)"))
                             .collect(Collectors.joining());
             OperatorActions.record(sql, new OperatorActions.Action(operator, kind, null, detail, reason));
         }

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Disputes;
@@ -14,11 +15,14 @@ import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.refund.RefundState;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -53,6 +57,10 @@ final class CheckedPayments implements KnownPayments {
     private final Set<UnacceptedLine> linesOfOtherBatches = new HashSet<>();
 
     private final Set<String> paymentsAwaitingStartedBatch = new HashSet<>();
+
+    private final Set<UnacceptedLine> earlierLines = new HashSet<>();
+    private final Set<String> paymentsWithRepeatedLine = new HashSet<>();
+    private final Map<String, Instant> firstAskedAtByPaymentId = new HashMap<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -127,14 +135,56 @@ final class CheckedPayments implements KnownPayments {
     }
 
     /**
-     * Whether exactly this amount has left the payment or is about to: by one of our refunds, by something made elsewhere, such as a refund
-     * in the provider's dashboard, or by a line of another open batch. Any amount counts that has left since a request was refused.
+     * When a batch that has left a line of this payment unpaid was uploaded; null if there is none. For example, a batch is cancelled before
+     * its line of 30.00, support pays 20.00 and 10.00, and the corrected file comes. Those two payouts must count as newer than the request.
      */
-    boolean mayBePaidOrPlanned(ProjectedPayment payment, long amountMinor, Instant uploadedAt) {
-        return payment.hasPaidOrPendingAmountOf(amountMinor)
-                || (payment.books != null
-                        && new SeenMoney(payment.books, batchId, uploadedAt).mayHavePaidRefusedRequest())
-                || linesOfOtherBatches.contains(new UnacceptedLine(payment.row.getPaymentId(), amountMinor));
+    @Nullable
+    Instant firstAskedAt(ProjectedPayment payment, BatchesRecord batch) {
+        return Stream.concat(
+                        Stream.ofNullable(batch.getFirstUploadedAt()),
+                        Stream.ofNullable(firstAskedAtByPaymentId.get(payment.row.getPaymentId())))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** Why a new line of the batch looks repeated; null if it does not. {@code isAll}: whether it asks for all that is left. */
+    @Nullable
+    Repeat findRepeat(ProjectedPayment payment, long amountMinor, boolean isAll, BatchesRecord batch) {
+        String paymentId = payment.row.getPaymentId();
+        // "All" has subtracted the money that has left.
+        if (!isAll
+                && (payment.hasPaidOrPendingAmountOf(amountMinor)
+                        || mayOtherMoneyHavePaid(payment, amountMinor, batch))) {
+            return Repeat.MAY_BE_PAID;
+        }
+        if (linesOfOtherBatches.contains(new UnacceptedLine(paymentId, amountMinor))) {
+            return Repeat.IN_OTHER_BATCH;
+        }
+        if (isAll) {
+            return paymentsWithRepeatedLine.contains(paymentId) ? Repeat.FOLLOWS_REPEAT : null;
+        }
+        return hasEarlierLine(paymentId, amountMinor) ? Repeat.REPEATS_LINE : null;
+    }
+
+    private boolean mayOtherMoneyHavePaid(ProjectedPayment payment, long amountMinor, BatchesRecord batch) {
+        Instant firstAskedAt = firstAskedAt(payment, batch);
+        return payment.books == null
+                ? firstAskedAt != null && payment.row.getOutsideMinor() > 0
+                : new SeenMoney(payment.books, batchId, batch.getCreatedAt())
+                        .mayHavePaid(amountMinor, batch.getUploadedBy() != null, firstAskedAt);
+    }
+
+    /** Whether an earlier payable line of this batch has this payment and amount. */
+    boolean hasEarlierLine(String paymentId, long amountMinor) {
+        return earlierLines.contains(new UnacceptedLine(paymentId, amountMinor));
+    }
+
+    /** Makes a payable line visible to the chunk's later lines. */
+    void noteLine(String paymentId, long amountMinor, LineVerdict verdict) {
+        earlierLines.add(new UnacceptedLine(paymentId, amountMinor));
+        if (verdict == LineVerdict.LOOKS_REPEATED) {
+            paymentsWithRepeatedLine.add(paymentId);
+        }
     }
 
     /** Whether another batch has started, and has yet to accept a line of this payment under a key that this batch lacks. */
@@ -176,6 +226,8 @@ final class CheckedPayments implements KnownPayments {
             // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
             // queries is then seen by at least one of them.
             loadPendingLinesOfOtherBatches(sql, ids);
+            loadEarlierLines(sql, ids);
+            loadUnpaidLinesOfEarlierBatches(sql, ids);
             return readPaymentsAfterEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
@@ -213,6 +265,32 @@ final class CheckedPayments implements KnownPayments {
                 lines.forEach(line -> paymentsAwaitingStartedBatch.add(line.paymentId()));
             }
         }
+    }
+
+    private void loadEarlierLines(DSLContext sql, Set<String> ids) {
+        sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR, BATCH_VERDICTS.VERDICT)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
+                .forEach(line -> noteLine(line.value1(), line.value2(), line.value3()));
+    }
+
+    /** Loads when the caller's started batches first had a line for these payments whose key has paid nothing. */
+    private void loadUnpaidLinesOfEarlierBatches(DSLContext sql, Set<String> ids) {
+        Field<Instant> first = DSL.min(DSL.coalesce(BATCHES.FIRST_UPLOADED_AT, BATCHES.CREATED_AT));
+        firstAskedAtByPaymentId.putAll(sql.select(BATCH_VERDICTS.PAYMENT_ID, first)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .straightJoin(BATCHES.forceIndex("PRIMARY"))
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
+                .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
+                .leftJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+                .on(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
+                .where(BATCH_VERDICTS.PAYMENT_ID.in(ids), BATCH_VERDICTS.BATCH_ID.lt(batchId))
+                .and(BATCHES.CALLER.eq(caller))
+                .and(BATCHES.STARTED_AT.isNotNull())
+                .and(REFUND_JOBS.ID.isNull().or(REFUND_JOBS.STATE.in(RefundState.FAILED, RefundState.CANCELLED)))
+                .groupBy(BATCH_VERDICTS.PAYMENT_ID)
+                .fetchMap(BATCH_VERDICTS.PAYMENT_ID, first));
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param key null if the line has no valid key
  * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
  * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
- * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, {@link #KEY_REPEATED},
- *     {@link #KEY_CONFLICT} or {@link #PAYMENT_CHANGED}; otherwise its refund's failure code or review reason; null if there is none
+ * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, or a constant of this
+ *     class; for a line that looks repeated and is no refund yet, why it does; otherwise its refund's failure code or review reason; null if there is none
  * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
  * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
  */
@@ -44,6 +44,15 @@ public record LineResult(
 
     /** The code of a line that was set aside, because its payment's money has changed since the check. Its key is unused. */
     public static final String PAYMENT_CHANGED = "payment_changed";
+
+    /** The code of a line that looks repeated, if its batch was started without a confirmation of such lines. */
+    public static final String REPEAT_UNCONFIRMED = "repeat_unconfirmed";
+
+    /** The code of a line whose key names a refund that has ended unpaid. Checking the batch again gives it a successor key. */
+    public static final String KEY_ENDED_UNPAID = "key_ended_unpaid";
+
+    /** The code of a line that was to be checked again, but whose content was erased before. */
+    public static final String LINE_ERASED = "line_erased";
 
     public enum Outcome implements LowerCaseEnum {
         /** The line's refund was created by this batch, and has succeeded. */

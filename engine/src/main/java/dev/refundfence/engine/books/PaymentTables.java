@@ -77,6 +77,8 @@ public final class PaymentTables {
             REFUND_JOBS.CLOSED_AT,
             REFUND_JOBS.BATCH_ID,
             REFUND_JOBS.UPLOADED_AT,
+            REFUND_JOBS.FIRST_ASKED_AT,
+            REFUND_JOBS.CONFIRMED_OUTSIDE_MINOR,
             REFUND_JOBS.REQUESTED_BY,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
@@ -348,7 +350,13 @@ public final class PaymentTables {
                                         new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
                                 row.get(REFUND_JOBS.CLOSED_AT))
                         : null,
-                batchId == null ? null : new PaymentBooks.InBatch(batchId, row.get(REFUND_JOBS.UPLOADED_AT)),
+                batchId == null
+                        ? null
+                        : new PaymentBooks.InBatch(
+                                batchId,
+                                row.get(REFUND_JOBS.UPLOADED_AT),
+                                row.get(REFUND_JOBS.FIRST_ASKED_AT),
+                                row.get(REFUND_JOBS.CONFIRMED_OUTSIDE_MINOR)),
                 asksForAll(row),
                 RefusalCode.BALANCE_CHANGED.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)));
     }

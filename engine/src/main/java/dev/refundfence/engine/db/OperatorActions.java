@@ -51,8 +51,10 @@ public final class OperatorActions {
         RESUME_BATCH,
         /** An operator cancelled a batch, or rejected it before its approval. */
         CANCEL_BATCH,
-        /** An operator marked the lines that a batch refused after its approval as dealt with. */
+        /** An operator marked the lines that a batch has left unpaid as dealt with. */
         HANDLE_BATCH,
+        /** An operator made a new batch of the lines that a batch has left unpaid. */
+        CHECK_BATCH_AGAIN,
         IMPORT_SETTLEMENT,
         /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,

@@ -19,7 +19,6 @@ import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
@@ -137,21 +136,20 @@ public final class Transitions {
 
     /**
      * Why a refund that has just closed stays in the operators' inbox; null if it does not. For example, support asks for 30.00 at the desk,
-     * and the provider declines them an hour later. Operators need no reminder of their own rejection, decision or cancel of a batch.
+     * and the provider declines them an hour later. Operators need no reminder of their own rejection or decision. A batch has one
+     * item for all its unpaid lines.
      */
     private static @Nullable WaitsFor followUp(LockedRefund refund, TransitionCause cause) {
         String code = refund.row.getFailureCode();
         if (refund.state() == RefundState.RETURNED) {
             return TransitionCause.PAID_ANOTHER_WAY.word().equals(code) ? null : WaitsFor.Simple.RETURNED;
         }
-        boolean isNewsToOperators = switch (cause) {
-            case FAILED -> !StopReason.BATCH_CANCELLED.word().equals(code);
-            case CANCELLED ->
-                !ProposalStatus.REJECTED.word().equals(code)
-                        && refund.history().pauses().batchGate() != BatchGate.CANCELLED;
-            default -> false;
-        };
-        return isNewsToOperators && refund.row.getRequestedBy() != null ? WaitsFor.Simple.UNPAID : null;
+        boolean isNewsToOperators = cause == TransitionCause.FAILED
+                || (cause == TransitionCause.CANCELLED
+                        && !ProposalStatus.REJECTED.word().equals(code));
+        return isNewsToOperators && refund.row.getRequestedBy() != null && refund.row.getBatchId() == null
+                ? WaitsFor.Simple.UNPAID
+                : null;
     }
 
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {

@@ -222,10 +222,14 @@ public final class RefundIntake {
 
     /**
      * A batch line, with the provider's id of its payment and the id of that payment's newest refund (or 0), both as they were when the
-     * file was validated.
+     * file was validated. {@link PaymentBooks.InBatch} explains the last two parameters.
      */
     public record BatchRequest(
-            ValidRefundRequest request, Payment.ProviderRef providerRef, long newestRefundIdAtCheck) {}
+            ValidRefundRequest request,
+            Payment.ProviderRef providerRef,
+            long newestRefundIdAtCheck,
+            @Nullable Instant firstAskedAt,
+            @Nullable Long confirmedOutsideMinor) {}
 
     private record BatchContext(BatchTerms terms, BatchRequest line) {}
 
@@ -567,6 +571,8 @@ public final class RefundIntake {
     private static void setBatchColumns(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
         row.setBatchId(batch.terms().id());
         row.setUploadedAt(batch.terms().uploadedAt());
+        row.setFirstAskedAt(batch.line().firstAskedAt());
+        row.setConfirmedOutsideMinor(batch.line().confirmedOutsideMinor());
         row.setRequestedBy(batch.terms().operator());
         row.setLane(Lane.BULK);
         row.setApprovalRequired(needsApproval);

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -19,6 +20,7 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -101,9 +103,15 @@ public record BacklogCounts(Transactions transactions) {
      * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
      *     {@link Orphans#SCAN_LIMIT}
      * @param deadEvents how many outgoing events were given up
+     * @param unpaidBatchLines how many lines batches have left unpaid, and nobody has checked again or marked as handled
      * @param lowBalances a lower bound of the refunds that wait for a top-up of the merchant's balance
      */
-    public record Alerts(Map<String, Boolean> paused, long orphans, long deadEvents, List<LowBalance> lowBalances) {}
+    public record Alerts(
+            Map<String, Boolean> paused,
+            long orphans,
+            long deadEvents,
+            long unpaidBatchLines,
+            List<LowBalance> lowBalances) {}
 
     public Alerts alerts() {
         return transactions.read(BacklogCounts::alerts);
@@ -254,6 +262,10 @@ public record BacklogCounts(Transactions transactions) {
                 sql.fetch(PROVIDER_CONTROLS).intoMap(PROVIDER_CONTROLS.PROVIDER, PROVIDER_CONTROLS.SENDS_PAUSED),
                 Orphans.countRecent(sql),
                 countUpTo(sql, WaitingRefunds.MAX_PER_GROUP, dead, OUTBOX_EVENTS.DEAD_AT.isNotNull()),
+                sql.select(DSL.coalesce(DSL.sum(BATCHES.UNHANDLED_LINES), BigDecimal.ZERO))
+                        .from(BATCHES.forceIndex("ix_batches_unhandled"))
+                        .where(BATCHES.UNHANDLED_LINES.gt(0))
+                        .fetchSingle(sum -> sum.value1().longValueExact()),
                 LowBalances.listCapped(sql));
     }
 }

@@ -10,12 +10,11 @@ public enum LineVerdict implements LowerCaseEnum {
     /** The line will be paid. */
     READY,
     /**
-     * The line will be paid, but may be a repeat: the same amount has already left its payment, or another open batch
-     * has a line for it. This happens when a file is exported again with new keys. Any amount counts that has left since a request for
-     * the payment was refused.
+     * The line may be a repeat, as when a file is exported again with new keys, and its code says why. It is paid only if the batch's start
+     * confirms such lines, and is otherwise refused.
      */
     LOOKS_REPEATED,
-    /** A refund with the line's key and values exists already. The batch leaves that refund as it is, even if it was cancelled. */
+    /** A refund with the line's values exists already, under its key or a successor of that. The batch leaves that refund as it is. */
     KNOWN,
     /** An earlier line of the file has the same key and values, so this line is skipped. */
     DUPLICATE,
@@ -24,7 +23,12 @@ public enum LineVerdict implements LowerCaseEnum {
     /** The line will not be paid. Its message says how to fix it. */
     REFUSED;
 
-    /** Whether the line becomes a refund of the batch. */
+    /** Whether the line asks for money that its customer may still lack. */
+    public boolean mayBeOwed() {
+        return isPayable() || this == KNOWN || this == REFUSED;
+    }
+
+    /** Whether the line can become a refund of the batch. */
     public boolean isPayable() {
         return this == READY || this == LOOKS_REPEATED;
     }

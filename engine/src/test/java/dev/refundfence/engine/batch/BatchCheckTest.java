@@ -77,7 +77,7 @@ class BatchCheckTest {
                         tuple(LineVerdict.REFUSED, "exceeds_refundable"),
                         tuple(LineVerdict.REFUSED, "payment_conflict"),
                         tuple(LineVerdict.REFUSED, "payment_unknown"),
-                        tuple(LineVerdict.LOOKS_REPEATED, null),
+                        tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid"),
                         tuple(LineVerdict.DUPLICATE, null),
                         tuple(LineVerdict.REFUSED, "key_repeated"),
                         tuple(LineVerdict.REFUSED, "key_repeated"));
@@ -92,12 +92,16 @@ class BatchCheckTest {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(500));
         lines.add(line("rest", "order-1", null));
         lines.add(carrying("other-name", "order-0", "debit-2", 100L));
+        lines.add(line("twice", "order-3", 1_500L));
 
         long id = shop.checked(ANN, lines);
 
-        assertThat(shop.reports.lines(id, null, 500, 2))
+        assertThat(shop.reports.lines(id, null, 500, 3))
                 .extracting(LineResult::amount, LineResult::code)
-                .containsExactly(tuple(new Money(8_500, "EUR"), null), tuple(null, "payment_conflict"));
+                .containsExactly(
+                        tuple(new Money(8_500, "EUR"), null),
+                        tuple(null, "payment_conflict"),
+                        tuple(new Money(1_500, "EUR"), "repeats_line"));
     }
 
     @Test
@@ -204,7 +208,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("repeat_unconfirmed");
     }
 
     @Test
@@ -267,7 +271,7 @@ class BatchCheckTest {
                         shop.start(id, Actor.operator("stranger")),
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
-                        shop.batches.start(id, BOB, "another digest")))
+                        shop.batches.start(id, BOB, "another digest", false)))
                 .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
         shop.runAndSend();
@@ -325,7 +329,7 @@ class BatchCheckTest {
                 CALLER, List.of(carrying("a", "order-1", "debit-1", 3_000L), line("b", "order-1", 3_000L)));
         assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
 
-        shop.start(id, BOB);
+        shop.confirm(id, BOB);
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
@@ -390,11 +394,9 @@ class BatchCheckTest {
         shop.runAndSend();
         assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
 
-        long again = shop.approved(List.of(line("k-1", "order-1", 1_500L)));
-        shop.runAndSend();
+        long again = shop.checked(ANN, List.of(line("k-1", "order-1", 1_500L)));
 
         assertThat(shop.lines(again)).extracting(LineResult::verdict).containsExactly(LineVerdict.LOOKS_REPEATED);
-        assertThat(shop.outcomes(again)).containsOnly(entry(NEEDS_PERSON, 1));
     }
 
     @Test
@@ -455,8 +457,9 @@ class BatchCheckTest {
     void lines_of_one_payment_do_not_stop_each_other_even_after_a_refused_request() {
         String payment = shop.store.payment();
         shop.store.acceptances.accept(StoreFixture.request(payment, 20_000));
-        long id = shop.approved(
-                List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
+        long id = shop.checked(
+                ANN, List.of(line("a", payment, 1_500L), line("b", payment, 1_500L), line("c", payment, null)));
+        shop.confirm(id, BOB);
 
         shop.runAndSend();
 

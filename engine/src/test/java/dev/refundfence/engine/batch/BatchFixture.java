@@ -154,6 +154,13 @@ public final class BatchFixture implements AutoCloseable {
         return id;
     }
 
+    /** Returns the id of the new batch, after its check. */
+    long checkedAgain(long id, Actor by) {
+        long again = ((Batches.Answer.Done) batches.checkAgain(id, by)).batch().id();
+        checkUploads();
+        return again;
+    }
+
     public void checkUploads() {
         repeat(() -> runner().checkUploadedBatches());
     }
@@ -166,7 +173,12 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     Batches.Answer start(long id, Actor by) {
-        return batches.start(id, by, batch(id).digest());
+        return batches.start(id, by, batch(id).digest(), false);
+    }
+
+    /** Starts the batch with the lines that look repeated. */
+    Batches.Answer confirm(long id, Actor by) {
+        return batches.start(id, by, batch(id).digest(), true);
     }
 
     Batch batch(long id) {

@@ -140,7 +140,7 @@ class BatchRunTest {
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(CANCELLED, 30));
         assertThat(shop.reports.preview(shop.checked(ANN, tickets(40))).lines())
-                .contains(entry(LineVerdict.KNOWN, 22), entry(LineVerdict.READY, 18));
+                .contains(entry(LineVerdict.KNOWN, 10), entry(LineVerdict.REFUSED, 12), entry(LineVerdict.READY, 18));
     }
 
     @Test
@@ -284,7 +284,7 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
         assertThat(shop.batch(id).endedAt()).isNotNull();
         assertThat(shop.lines(shop.checked(ANN, tickets(12))))
-                .filteredOn(line -> line.verdict() == LineVerdict.KNOWN && line.state() == RefundState.CANCELLED)
+                .filteredOn(line -> LineResult.KEY_ENDED_UNPAID.equals(line.code()))
                 .hasSize(9);
     }
 
@@ -492,6 +492,19 @@ class BatchRunTest {
     }
 
     @Test
+    void after_a_failover_an_unconfirmed_line_is_looked_up_because_a_lost_start_may_have_confirmed_it() {
+        long id = shop.checked(
+                CALLER, List.of(carrying("first", "order-1", "debit-1", 1_500L), line("k-1", "order-1", 1_500L)));
+        failOverAfterPayingFirstLine();
+
+        shop.start(id, CALLER);
+        runAndLookUp(id);
+
+        assertThat(shop.lines(id).getLast().outcome()).isEqualTo(PAID);
+        assertThat(shop.payouts("k-1")).isOne();
+    }
+
+    @Test
     void a_preview_whose_start_a_failover_may_have_lost_does_not_expire() {
         long id = shop.checked(ANN, tickets(1));
         failOverAfterPayingFirstLine();
@@ -524,7 +537,7 @@ class BatchRunTest {
         shop.store.rows.execute("UPDATE database_identity SET doubt_until = lost_until + INTERVAL 30 DAY");
         long id = shop.checked(
                 CALLER, List.of(carrying("a", "order-2", "debit-2", 1_500L), line("b", "order-2", 1_500L)));
-        shop.start(id, CALLER);
+        shop.confirm(id, CALLER);
 
         // Look-ups at different times must first confirm that no lost send has paid a line.
         for (int hour = 0; hour < 3; hour++) {

@@ -194,6 +194,16 @@ class SchemaTest {
             old.asOwner("""
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
+            old.asOwner("""
+                    INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, totals, needs_approval,
+                        digest, created_at, changed_by, changed_at)
+                    VALUES (2, 'shop', 'b.csv', '[]', ',', 'checked', 1, 1, '[]', FALSE, 'old', NOW(), 'shop', NOW())""");
+            old.asOwner("INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (2, 1, 'ready')");
+            old.asOwner("""
+                    ALTER TABLE batches DROP COLUMN pays_repeats, DROP COLUMN source_id, DROP COLUMN first_uploaded_at,
+                        DROP COLUMN source_line, DROP COLUMN recount_line, DROP COLUMN recount_unpaid, DROP COLUMN counted_failures""");
+            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN first_asked_at, DROP COLUMN shown_outside_minor");
+            old.asOwner("ALTER TABLE refund_jobs DROP COLUMN first_asked_at, DROP COLUMN confirmed_outside_minor");
             old.asOwner("UPDATE refund_jobs SET batch_id = 1, uploaded_at = created_at WHERE id IN (%d, %d)"
                     .formatted(callers, operators));
             old.asOwner("""
@@ -224,6 +234,10 @@ class SchemaTest {
                     old.transactions.read(sql -> sql.fetch("SELECT waiting_at FROM batch_verdicts ORDER BY line")
                             .getValues(0, String.class));
             assertThat(waitingAt).containsExactly(null, "ledger", "", null);
+            List<String> batches = old.transactions.read(sql -> sql.fetch(
+                            "SELECT CONCAT_WS(' ', state, checked_lines, pays_repeats) FROM batches ORDER BY id")
+                    .getValues(0, String.class));
+            assertThat(batches).containsExactly("running 4 1", "checking 0 1");
         }
     }
 

@@ -82,10 +82,10 @@ final class BatchDesk {
     }
 
     /** An operator approves the batch if it needs that, and otherwise the shop starts it. */
-    boolean start(Batch batch) {
+    boolean start(Batch batch, boolean payRepeats) {
         product.tick();
         Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
-        return batches.start(batch.id(), actor, batch.digest()) instanceof Batches.Answer.Done;
+        return batches.start(batch.id(), actor, batch.digest(), payRepeats) instanceof Batches.Answer.Done;
     }
 
     /** An operator ends any pause that does not end by itself at midnight. */
@@ -100,6 +100,15 @@ final class BatchDesk {
     boolean cancel(long id) {
         product.tick();
         return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.Answer.Done;
+    }
+
+    /** Returns the id of the new batch; null if that is refused. */
+    Long checkAgain(long id, boolean byOperator) {
+        product.tick();
+        Actor actor = byOperator ? Actor.operator(Desk.FIRST) : Actor.caller(Product.SHOP);
+        return batches.checkAgain(id, actor) instanceof Batches.Answer.Done done
+                ? done.batch().id()
+                : null;
     }
 
     boolean isInInbox(long id) {

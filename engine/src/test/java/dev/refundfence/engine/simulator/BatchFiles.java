@@ -73,6 +73,10 @@ final class BatchFiles {
         boolean isStarted;
         boolean isApproved;
         boolean isCancelled;
+        boolean isCheckedAgain;
+
+        /** The file whose unpaid lines this one checks again; null for an upload. */
+        File source;
     }
 
     private final Truth truth;
@@ -129,11 +133,42 @@ final class BatchFiles {
         }
         File last = files.getLast();
         shop.listen();
+        if (move.how().equals("again")) {
+            return checkAgain(last);
+        }
         List<FileLine> lines = last.lines.stream()
                 .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.debt)))
                 .map(line -> new FileLine(line.key, line.debt, move.how().equals("all") ? null : line.cents))
                 .toList();
         return !lines.isEmpty() && upload(last.asker, lines);
+    }
+
+    /** The product chooses the lines, whoever has paid their debts meanwhile, and gives them their keys. */
+    private boolean checkAgain(File source) {
+        Long id = files.size() == MOST_FILES ? null : desk.checkAgain(source.id, source.asker == Asker.OPERATOR);
+        if (id == null) {
+            return false;
+        }
+        source.isCheckedAgain = true;
+        source.isCancelled |= !source.isStarted;
+        File file = new File();
+        file.id = id;
+        file.asker = source.asker;
+        file.source = source;
+        file.lines = new ArrayList<>();
+        file.uploadedAt = truth.now;
+        files.add(file);
+        truth.say("File %d is checked again as file %d.".formatted(files.indexOf(source) + 1, files.size()));
+        check();
+        return true;
+    }
+
+    private static FileLine copyFromSource(File file, String key) {
+        FileLine old = file.source.lines.stream()
+                .filter(line -> key.startsWith(line.key))
+                .findAny()
+                .orElseThrow();
+        return new FileLine(key, old.debt, old.cents);
     }
 
     private boolean isOwed(int debt) {
@@ -182,6 +217,9 @@ final class BatchFiles {
             provider.endCall();
             file.isChecked = desk.find(file.id).digest() != null;
             for (LineResult shown : desk.lines(file.id)) {
+                if (shown.line() > file.lines.size()) {
+                    file.lines.add(copyFromSource(file, shown.key()));
+                }
                 FileLine line = file.lines.get(shown.line() - 1);
                 if (line.shown == null) {
                     line.shown = shown;
@@ -192,7 +230,7 @@ final class BatchFiles {
         }
     }
 
-    /** Whoever starts a file heeds the preview's warnings, and looks at no other line. */
+    /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
     boolean start(Move move) {
         File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
         if (file == null) {
@@ -200,7 +238,7 @@ final class BatchFiles {
         }
         shop.listen();
         Batch batch = desk.find(file.id);
-        if (file.lines.stream().anyMatch(this::isWarnedAndPaid) || !desk.start(batch)) {
+        if (!desk.start(batch, file.lines.stream().noneMatch(this::isWarnedAndPaid))) {
             return false;
         }
         file.isStarted = true;
@@ -320,9 +358,6 @@ final class BatchFiles {
             return;
         }
         registrar.register(line.payment());
-        if (!desk.isInInbox(file.id)) {
-            violations.add("M14 the inbox lacks a line that was refused after the start", line.key);
-        }
         if (result.code().equals("payment_changed")
                 && line.moneyAtCheck.equals(otherMoney(file, line))
                 && !violations.excuse(knowledge.excuse(line.payment(), product.plan()))
@@ -362,7 +397,18 @@ final class BatchFiles {
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
                 violations.add("M14 a line of a started batch is neither accepted nor refused", "" + batch.state());
             }
+            for (FileLine line : file.lines) {
+                if (isLeftUnpaid(line) && !file.isCheckedAgain && !desk.isInInbox(file.id)) {
+                    violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
+                }
+            }
         }
+    }
+
+    /** Whether every request under the line's key and its successors was refused or has failed. */
+    private boolean isLeftUnpaid(FileLine line) {
+        return truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
+                .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
     }
 
     private List<File> files(Predicate<File> which) {

@@ -67,14 +67,14 @@ final class DebtJudge {
         }
         for (Request request : truth.requests(any -> plan.isIn(any, RefundState.FAILED, RefundState.RETURNED))) {
             // An operator gets no event, and a caller may have closed its order when the refund succeeded.
+            // BatchFiles judges failed lines.
             boolean needsPerson = request.heard == Heard.RETURNED
-                    || (request.heard == Heard.FAILED && request.asker == Asker.OPERATOR);
+                    || (request.heard == Heard.FAILED && request.asker == Asker.OPERATOR && !request.isLine);
             if (needsPerson
                     && isLeftUnpaid(request)
                     && !lists(inbox, request.key)
                     && !violations.excuseIf(
-                            request.heard == Heard.FAILED && (request.closedByHand || request.isOfCancelledBatch),
-                            Excuse.ENDED_BY_OPERATORS)) {
+                            request.heard == Heard.FAILED && request.closedByHand, Excuse.ENDED_BY_OPERATORS)) {
                 violations.add("M11 the inbox lacks an unpaid refund that " + request.heard.words, request.key);
             }
         }

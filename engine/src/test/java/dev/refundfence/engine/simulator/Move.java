@@ -98,7 +98,7 @@ record Move(Kind kind, String how, int which) {
         START_BATCH(100, 15, ""),
         RUN_BATCH(100, 15, "fully fully step"),
         CANCEL_BATCH(40, 4, ""),
-        CORRECT_BATCH(80, 10, "same all");
+        CORRECT_BATCH(80, 10, "same all again");
 
         /** These occur only in the themes of batches. */
         static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CORRECT_BATCH);

@@ -61,11 +61,13 @@ public final class AllThatIsLeft {
         return olderMinor + refund.amountMinor() <= books.captured().minor() ? older : List.of();
     }
 
-    // A batch's check stores nothing about an unregistered payment. So a line goes by the provider's date too.
+    // A batch's check stores nothing about an unregistered payment. So a line goes by the provider's date too, and by
+    // the sum alone where there is no date.
     private static boolean isOlder(Outflow outflow, Refund refund) {
         return outflow.learntAt().isBefore(refund.acceptedAt())
                 || (refund.batch() != null
                         && outflow.kind() == OutflowKind.REFUND
-                        && outflow.wasPaidOrKnownBefore(refund.requestedAt()));
+                        && (outflow.createdNoLaterThan() == null
+                                || outflow.wasPaidOrKnownBefore(refund.requestedAt())));
     }
 }

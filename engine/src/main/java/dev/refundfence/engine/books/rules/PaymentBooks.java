@@ -77,7 +77,9 @@ public final class PaymentBooks {
 
         /** Whether both are lines of one uploaded file. Its uploader and approver saw both, so neither is a duplicate of the other. */
         boolean isOfSameBatchAs(Refund other) {
-            return batch != null && batch.equals(other.batch());
+            return batch != null
+                    && other.batch() != null
+                    && batch.id() == other.batch().id();
         }
 
         public boolean isReportedToCallerAsPaid() {
@@ -145,8 +147,17 @@ public final class PaymentBooks {
         }
     }
 
-    /** The uploaded file that a refund is a line of. The upload may be days before the refund was accepted. */
-    public record InBatch(long id, Instant uploadedAt) {}
+    /**
+     * The uploaded file that a refund is a line of. The upload may be days before the refund was accepted.
+     *
+     * @param firstAskedAt when an earlier file was uploaded that has left a line of this payment unpaid; null if there is none
+     * @param confirmedOutsideMinor null unless the line was confirmed in spite of other money; see {@link ConfirmedMoney}
+     */
+    public record InBatch(
+            long id,
+            Instant uploadedAt,
+            @Nullable Instant firstAskedAt,
+            @Nullable Long confirmedOutsideMinor) {}
 
     /** The provider's id and amount under which a refund was recorded as paid, and when. */
     public record Booking(String providerRefundId, Money moved, Instant at) {}
@@ -331,8 +342,9 @@ public final class PaymentBooks {
 
     /** When this refund's money may first have been requested: by this refund, or by an earlier refused or unpaid request. */
     Instant firstRequestedAt(Refund refund) {
+        Instant firstUploadedAt = refund.batch() == null ? null : refund.batch().firstAskedAt();
         return Stream.concat(
-                        Stream.ofNullable(firstRefusedAt),
+                        Stream.concat(Stream.ofNullable(firstRefusedAt), Stream.ofNullable(firstUploadedAt)),
                         refunds.values().stream()
                                 .filter(other -> other.mayBeReplacedByNewRequest() || other.isRefusedButMayBeOwed())
                                 .map(Refund::acceptedAt))
@@ -344,8 +356,19 @@ public final class PaymentBooks {
         return lostPeriods.stream().filter(outflow::mayBeLostSend).toList();
     }
 
-    /** Whether two operators have said that this refund is owed in addition to the money that {@code about} selects. */
-    boolean operatorsSaidAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
+    /** Whether two operators, or whoever has started the refund's batch, have said that it is owed in addition to this outflow. */
+    boolean isAlsoOwed(Refund refund, Outflow outflow) {
+        return operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow))
+                || new ConfirmedMoney(this).separates(refund, outflow);
+    }
+
+    /** The same for another refund. */
+    boolean isAlsoOwed(Refund refund, Refund other) {
+        return operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other))
+                || new ConfirmedMoney(this).separates(refund, other);
+    }
+
+    private boolean operatorsSaidAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
         return sameDebtAnswers.stream()
                 .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }

@@ -80,15 +80,12 @@ record Payouts(PaymentBooks books) {
         return books.refund(Objects.requireNonNull(payout.outflow().paysRefundId()));
     }
 
-    /** Whether two operators have said that this payout's refunds are owed in addition to the other payout. */
+    /** Whether two operators, or a batch's confirmation, have said that this payout's refunds are owed in addition to the other payout. */
     private boolean operatorsSaidBothOwed(Payout payout, Payout other) {
         return paysOnlyRefundsMatching(
                 payout,
-                refund -> books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(other.outflow()))
-                        || paysOnlyRefundsMatching(
-                                other,
-                                otherRefund -> books.operatorsSaidAlsoOwed(
-                                        refund, answer -> answer.isAboutRefund(otherRefund))));
+                refund -> books.isAlsoOwed(refund, other.outflow())
+                        || paysOnlyRefundsMatching(other, otherRefund -> books.isAlsoOwed(refund, otherRefund)));
     }
 
     /**

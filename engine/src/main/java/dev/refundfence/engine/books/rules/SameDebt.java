@@ -268,11 +268,11 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
     }
 
     private boolean isOwedInAdditionTo(Outflow outflow) {
-        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow));
+        return books.isAlsoOwed(refund, outflow);
     }
 
     private boolean isOwedInAdditionTo(Refund other) {
-        return books.operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other));
+        return books.isAlsoOwed(refund, other);
     }
 
     /**

@@ -3,8 +3,10 @@ package dev.refundfence.engine.books.rules;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A payment's money as a batch sees it: the refunds and outflows that are not the batch's own (docs/explanation/batches.md). Pure and
@@ -39,26 +41,55 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
                                 : outflow.kind() == OutflowKind.REFUND && outflow.countedAt() != null);
     }
 
-    /** Whether money has left that no open or paid refund accounts for, and that may be newer than the upload. */
-    public boolean hasOutflowSinceUpload() {
-        return otherOutflows().anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(uploadedAt));
-    }
-
     /** Whether another refund is open or paid that is newer than the one with this id. */
     public boolean hasRefundAfter(long refundId) {
         return otherRefunds().anyMatch(refund -> refund.id() > refundId);
     }
 
     /**
-     * Whether money has left the payment, or is about to, since a request for it was first refused. For example, a line of 30.00 was set
-     * aside because support had paid 20.00 and 10.00. The next preview must warn, although neither amount is the line's.
+     * Whether the preview must warn that a new line may be paid already: money has left since the line may first have been asked for, or
+     * {@link SameDebt} would stop its send for money that a confirmation can cover. For example, a line of 30.00 was set aside because
+     * support had paid 20.00 and 10.00. The next preview must warn, although neither amount is the line's.
+     *
+     * @param firstAskedAt see {@link PaymentBooks.InBatch#firstAskedAt}
      */
-    public boolean mayHavePaidRefusedRequest() {
-        Instant refusedAt = books.firstRefusedAt();
-        return refusedAt != null
-                && (otherRefunds().anyMatch(refund -> refund.requestedAt().isAfter(refusedAt))
-                        || otherOutflows()
-                                .anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(refusedAt)));
+    public boolean mayHavePaid(long amountMinor, boolean byOperator, @Nullable Instant firstAskedAt) {
+        Refund line = unsentLine(amountMinor, byOperator, firstAskedAt);
+        PaymentBooks withLine = books.with(line);
+        Instant first = withLine.firstRequestedAt(line);
+        SameDebt sameDebt = withLine.sameDebt(line);
+        return ((first.isBefore(uploadedAt) || books.firstRefusedAt() != null) && hasMoneyLeftSince(first))
+                || !sameDebt.refunds(SameDebt.Verdict.LIKELY).isEmpty()
+                || sameDebt.outflows(SameDebt.Verdict.LIKELY).stream()
+                        .anyMatch(outflow -> outflow.lowersBalance() && outflow.kind() != OutflowKind.DISPUTE);
+    }
+
+    private boolean hasMoneyLeftSince(Instant time) {
+        return otherRefunds().anyMatch(refund -> refund.requestedAt().isAfter(time))
+                || otherOutflows().anyMatch(outflow -> outflow.lowersBalance() && !outflow.predates(time));
+    }
+
+    /** The refund that the line would become. It is newer than all others, and its approver is shown those. */
+    private Refund unsentLine(long amountMinor, boolean byOperator, @Nullable Instant firstAskedAt) {
+        long id = Long.MAX_VALUE;
+        var batch = new PaymentBooks.InBatch(batchId, uploadedAt, firstAskedAt, null);
+        return new Refund(
+                id,
+                "",
+                amountMinor,
+                uploadedAt,
+                id - 1,
+                RefundState.READY,
+                byOperator,
+                false,
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                null,
+                batch);
     }
 
     // Example: the read before the send of line 1 finds last year's goodwill of 5.00. No money has moved since the

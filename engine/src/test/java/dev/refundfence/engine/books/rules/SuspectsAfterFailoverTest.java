@@ -49,8 +49,10 @@ class SuspectsAfterFailoverTest {
     @ParameterizedTest
     @CsvSource({"1, false", "2, true"})
     void a_line_of_a_file_replaces_no_line_of_the_same_file(long batch, boolean mayReplace) {
-        var older = refund(1, hour(0), RefundState.SUCCEEDED, true, true, new PaymentBooks.InBatch(1, hour(0)));
-        var newer = refund(2, hour(0), RefundState.RUNNING, true, false, new PaymentBooks.InBatch(batch, hour(0)));
+        var older =
+                refund(1, hour(0), RefundState.SUCCEEDED, true, true, new PaymentBooks.InBatch(1, hour(0), null, null));
+        var newer = refund(
+                2, hour(0), RefundState.RUNNING, true, false, new PaymentBooks.InBatch(batch, hour(0), null, null));
 
         assertThat(suspects(List.of(older, newer), List.of()).mayReplaceRefundWhoseFailureIsLost())
                 .isEqualTo(mayReplace);

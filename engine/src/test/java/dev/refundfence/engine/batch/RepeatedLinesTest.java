@@ -1,0 +1,147 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.CALLER;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.batch.BatchReports.Total;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.provider.ReportedRefund;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A line that looks repeated is paid only after a confirmation, and that covers only the money that its check saw. */
+@Tag("service")
+class RepeatedLinesTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void an_order_that_is_listed_three_times_is_paid_once_and_the_other_lines_stay_in_the_inbox() {
+        long id = shop.checked(CALLER, List.of(attempt("a"), attempt("b"), attempt("c")));
+        assertThat(shop.reports.preview(id).totals())
+                .extracting(
+                        Total::lines, Total::payments, Total::repeatedLines, Total::repeatedMinor, Total::repeatsInFile)
+                .containsExactly(tuple(3, 1, 2, 4_000L, 2));
+
+        shop.start(id, CALLER);
+        assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Done.class);
+        assertThat(shop.confirm(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REFUSED, 2));
+        assertThat(shop.sends()).isOne();
+        assertThat(shop.reports.preview(id).totals())
+                .extracting(Total::amount)
+                .containsExactly(new Money(2_000, "EUR"));
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+    }
+
+    @Test
+    void unconfirmed_lines_are_paid_without_a_review_once_they_are_checked_again_and_confirmed() {
+        long first = shop.approved(List.of(attempt("a"), attempt("b"), line("rest", "order-1", null)));
+        shop.runAndSend();
+        assertThat(shop.lines(first))
+                .extracting(LineResult::code)
+                .containsExactly(null, "repeat_unconfirmed", "repeat_unconfirmed");
+
+        long again = shop.checkedAgain(first, ANN);
+        shop.confirm(again, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 2));
+        assertThat(books("order-1").cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_confirmed_line_needs_no_review_and_opens_no_case_for_what_has_left_since_its_first_upload(
+            boolean byOperator) {
+        String payment = shop.store.payment();
+        long first = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
+        shop.start(first, BOB);
+        refundInDashboard(payment, "part", 2_000);
+        shop.runAndSend();
+
+        long again = shop.checkedAgain(first, byOperator ? ANN : CALLER);
+        assertThat(shop.lines(again)).extracting(LineResult::code).containsExactly("may_be_paid");
+        shop.confirm(again, byOperator ? BOB : CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
+        assertThat(books(payment).cases()).isEmpty();
+    }
+
+    @Test
+    void money_that_leaves_after_the_acceptance_stops_a_confirmed_line() {
+        String payment = shop.store.payment();
+        refundInDashboard(payment, "shown", 3_000);
+        long id = shop.checked(ANN, List.of(line("a", payment, 3_000L)));
+        shop.confirm(id, BOB);
+        shop.runWithoutSends();
+
+        refundInDashboard(payment, "new", 3_000);
+        shop.runAndSend();
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_refunds_that_are_found_before_the_send_are_covered_up_to_the_sum_that_the_provider_showed(
+            boolean hasMore) {
+        var dashboard = new DashboardProvider(ACCOUNT);
+        dashboard.make(null, 5_000);
+        shop.providers = new Providers(Map.of(LEDGER, dashboard));
+        shop.sendTo(dashboard);
+        long id = shop.checked(CALLER, List.of(carrying("rest", "order-1", ACCOUNT, null)));
+        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 1 HOUR");
+        // Leaves room in the balance, so that only the comparison of the debts can stop the line.
+        shop.store.asOwner("UPDATE batch_verdicts SET amount_minor = 2000");
+        if (hasMore) {
+            dashboard.make(null, 500);
+        }
+
+        shop.confirm(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 5_500 : 5_000);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "refunded_outside" : null);
+        assertThat(dashboard.refunds).hasSize(2);
+    }
+
+    private static BatchLine.Request attempt(String key) {
+        return carrying(key, "order-1", "debit-1", 2_000L);
+    }
+
+    private PaymentBooks books(String paymentId) {
+        return shop.store.transactions.read(
+                sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, "shop", paymentId)));
+    }
+
+    private void refundInDashboard(String payment, String id, long minor) {
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(
+                        id, List.of("debit-" + payment), new Money(minor, "EUR"), ReportedRefund.Status.SUCCEEDED));
+    }
+}

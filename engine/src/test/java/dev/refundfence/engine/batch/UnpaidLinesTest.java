@@ -1,0 +1,229 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.CALLER;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
+@Tag("service")
+class UnpaidLinesTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void the_lines_of_a_cancelled_batch_are_checked_again_and_those_that_were_queued_get_successor_keys() {
+        long id = cancelledWithItsFirstLinesQueued(tickets(11));
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(11);
+
+        long again = shop.checkedAgain(id, ANN);
+
+        assertThat(shop.checkedAgain(id, ANN)).isEqualTo(again);
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.lines(again))
+                .extracting(LineResult::key)
+                .startsWith("k-1:again")
+                .endsWith("k-10:again", "k-11");
+        assertThat(shop.start(again, ANN)).isInstanceOf(Batches.Answer.Refused.class);
+        assertThat(shop.start(again, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+        shop.start(again, BOB);
+        shop.runAndSend();
+        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 11));
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    @Test
+    void every_way_to_ask_again_arrives_at_the_same_successor_key() {
+        long original = cancelledWithItsFirstLinesQueued(tickets(1));
+        long uploadedAgain = shop.checked(ANN, tickets(1));
+        assertThat(shop.lines(uploadedAgain)).extracting(LineResult::code).containsExactly("key_ended_unpaid");
+
+        for (long id : List.of(shop.checkedAgain(original, ANN), shop.checkedAgain(uploadedAgain, ANN))) {
+            shop.confirm(id, BOB);
+        }
+        shop.runAndSend();
+        long secondExport = shop.approved(List.of(line("k-1", "order-1", 1_500L)));
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isOne();
+        assertThat(shop.payouts("k-1:again")).isOne();
+        assertThat(shop.outcomes(secondExport)).containsOnly(entry(SKIPPED, 1));
+        assertThat(shop.batch(shop.checkedAgain(secondExport, ANN)).lines()).isZero();
+        assertThat(shop.lines(original).getFirst().message()).endsWith("asked for again as k-1:again");
+    }
+
+    @Test
+    void a_successor_that_ends_unpaid_has_a_successor_even_if_its_key_is_long() {
+        String longKey = "k".repeat(120);
+        long id = cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
+        long second = shop.checkedAgain(id, ANN);
+        shop.start(second, BOB);
+        shop.runWithoutSends();
+        shop.batches.cancel(second, ANN, "too early");
+        shop.runWithoutSends();
+
+        long third = shop.checkedAgain(id, ANN);
+
+        assertThat(shop.lines(third)).singleElement().satisfies(line -> {
+            assertThat(line.verdict()).isEqualTo(LineVerdict.READY);
+            assertThat(line.key()).matches(OperationKey::isValid).isNotIn(longKey, longKey + ":again");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"paid_another_way", "rejected"})
+    void a_refund_that_operators_have_settled_has_no_successor(String code) {
+        long id = cancelledWithItsFirstLinesQueued(tickets(2));
+        shop.store.asOwner("UPDATE refund_jobs SET failure_code = '" + code + "' WHERE operation_key = 'k-1'");
+
+        assertThat(shop.lines(shop.checkedAgain(id, ANN)))
+                .extracting(LineResult::key)
+                .containsExactly("k-2:again");
+    }
+
+    @Test
+    void a_corrected_file_takes_its_lines_out_of_the_inbox_but_not_one_whose_key_has_paid_another_amount() {
+        long wrong = shop.approved(
+                List.of(carrying("a", "order-1", "debit-1", 450L), carrying("b", "order-2", "debit-2", 45_000L)));
+        shop.runAndSend();
+        assertThat(shop.batch(wrong).unhandledLines()).isOne();
+
+        long corrected =
+                shop.approved(List.of(line("a", "order-1", 4_500L), carrying("b", "order-2", "debit-2", 4_500L)));
+        shop.runAndSend();
+
+        assertThat(shop.batches.listWithUnhandledLines(10))
+                .extracting(Batch::id, Batch::unhandledLines)
+                .containsExactly(tuple(corrected, 1));
+    }
+
+    @Test
+    void a_refund_that_ends_unpaid_brings_its_batch_back_although_others_are_open() {
+        long id = shop.approved(
+                List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
+        shop.runWithoutSends();
+        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Done.class);
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+
+        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        shop.runWithoutSends();
+
+        assertThat(shop.batch(id).endedAt()).isNull();
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+        assertThat(shop.store.rows.job(shop.job("k-1")).getWaitsFor()).isNull();
+    }
+
+    @Test
+    void a_file_whose_cause_is_mended_leads_to_the_new_preview_once_it_is_checked_again() {
+        List<BatchLine.Request> file = List.of(line("a", "order-1", 1_500L));
+        long first = shop.checked(CALLER, file);
+        shop.store.paymentIntake.register(new Payment(
+                SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
+
+        long again = shop.checkedAgain(first, CALLER);
+        shop.start(again, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.upload(CALLER, file)).isEqualTo(again);
+        assertThat(shop.batch(first).state()).isEqualTo(BatchState.CANCELLED);
+        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    @Test
+    void only_a_reviewer_checks_an_operators_batch_again_and_not_while_lines_wait() {
+        long id = shop.approved(tickets(1));
+
+        assertThat(List.of(
+                        shop.batches.checkAgain(id, CALLER),
+                        shop.batches.checkAgain(id, Batches.Actor.operator("removed")),
+                        shop.batches.checkAgain(id, ANN)))
+                .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
+                .containsExactly("not_allowed", "not_allowed", "wrong_state");
+    }
+
+    @Test
+    void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_refused() {
+        List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
+        IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));
+        long id = shop.checked(CALLER, lines);
+        shop.start(id, CALLER);
+        shop.runAndSend();
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(501);
+        shop.store.asOwner("CALL erase_batch_lines(" + id + ", 502)");
+
+        long again = shop.checkedAgain(id, CALLER);
+
+        assertThat(shop.reports.lines(again, null, 499, 10))
+                .extracting(LineResult::number, LineResult::cells, LineResult::code)
+                .containsExactly(
+                        tuple(502L, List.of("unknown-499"), "payment_unknown"),
+                        tuple(503L, List.of("unknown-500"), "line_erased"));
+    }
+
+    @Test
+    void a_count_that_stands_still_is_reported() {
+        long id = cancelledWithItsFirstLinesQueued(tickets(1));
+        shop.store.asOwner("UPDATE batches SET recount_line = 0");
+
+        List<Long> stuck = shop.store.transactions.read(
+                sql -> BatchReports.stuckBatchIds(sql, Instant.parse("2100-01-01T00:00:00Z")));
+
+        assertThat(stuck).containsExactly(id);
+    }
+
+    @Test
+    void a_line_inherits_the_first_upload_even_if_the_second_check_cannot_see_what_support_has_paid() {
+        long wrong = shop.approved(tickets(1));
+        shop.batches.cancel(wrong, ANN, "wrong file");
+        shop.runWithoutSends();
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(
+                        "re-1", List.of("debit-1"), new Money(1_000, "EUR"), ReportedRefund.Status.SUCCEEDED));
+
+        long corrected = shop.approved(List.of(carrying("new-key", "order-1", "debit-1", 1_500L)));
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("refunded_outside");
+    }
+
+    private long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {
+        long id = shop.approved(lines);
+        shop.runWithoutSends();
+        shop.batches.cancel(id, ANN, "too early");
+        shop.runWithoutSends();
+        return id;
+    }
+}
