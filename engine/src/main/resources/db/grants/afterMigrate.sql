@@ -14,6 +14,7 @@ GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_li
     totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, changed_by, changed_at, ended_at,
     unhandled_lines, check_retry_at, pays_repeats, source_line, recount_line, recount_unpaid, counted_failures), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
+GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (verdict, code, message, waiting_at) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at) ON `${schema}`.settlement_files TO ${accounts};

@@ -107,3 +107,18 @@ DELETE v FROM batch_verdicts v JOIN batches b ON b.id = v.batch_id WHERE b.state
 UPDATE batches SET state = 'checking', checked_lines = 0, totals = '[]', digest = NULL, changed_at = UTC_TIMESTAMP(6)
 WHERE state IN ('checking', 'checked');
 /* [jooq ignore stop] */
+
+-- A file that waits at the desk while its uploader says which column is which (WaitingFiles). An operator has at most one.
+-- It holds personal data, and is deleted when it becomes a batch, or after an hour.
+CREATE TABLE waiting_files (
+    uploaded_by VARCHAR(128) NOT NULL,
+    id          CHAR(36)     NOT NULL,
+    -- Counts from 0. The last part is empty, and shows that the file is complete.
+    part        INT          NOT NULL,
+    name        VARCHAR(200) NOT NULL,
+    content     MEDIUMBLOB   NOT NULL,
+    created_at  DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_waiting_files PRIMARY KEY (uploaded_by, id, part)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_waiting_files_created ON waiting_files (created_at);

@@ -45,11 +45,13 @@ public final class BatchApi {
         this.reports = reports;
     }
 
-    /** Stores the file as a new batch (201), or responds with the caller's earlier batch from an identical file (200). */
-    public ResponseEntity<BatchResponse> upload(Actor actor, String caller, @Nullable String name, InputStream bytes)
+    /** Stores the file as a new batch (201), or responds with the caller's earlier batch from the same file and mapping (200). */
+    public ResponseEntity<BatchResponse> upload(
+            Actor actor, String caller, @Nullable String name, InputStream bytes, ExportMapping mapping)
             throws IOException {
         try {
-            BatchUploads.Uploaded uploaded = files.upload(caller, actor.operator(), name == null ? "" : name, bytes);
+            BatchUploads.Uploaded uploaded =
+                    files.upload(caller, actor.operator(), name == null ? "" : name, bytes, mapping);
             BatchResponse batch = toResponse(actor, uploaded.batch());
             String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
             return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
@@ -188,7 +190,7 @@ public final class BatchApi {
             return LowerCaseEnum.parse(LineVerdict.class, word);
         } catch (IllegalArgumentException unknown) {
             throw invalidParameter(
-                    "verdict must be ready, looks_repeated, known, duplicate, already_refunded or refused");
+                    "verdict must be ready, looks_repeated, known, duplicate, already_refunded, left_out or refused");
         }
     }
 

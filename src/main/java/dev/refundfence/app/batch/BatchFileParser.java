@@ -11,6 +11,7 @@ import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
@@ -26,36 +27,75 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file of refunds line by line (docs/how-to/submit-files.md). A wrong value makes its line {@link BatchLine.Invalid}. Damage to the
- * file itself, such as a cut-off end, throws a {@link RefusedFileException} from the constructor or from {@link #next}. Not thread-safe.
+ * Reads a file of refunds line by line, in our own format or as a {@link MappedExport} (docs/how-to/submit-files.md). A wrong value makes its
+ * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws a {@link RefusedFileException} from the
+ * constructor or from {@link #next}. Not thread-safe.
  */
 final class BatchFileParser implements Iterator<BatchLine> {
     /** The columns that a downloaded result file adds to each line. An upload ignores them, so that file can be fixed and re-uploaded. */
-    static final List<String> RESULT_COLUMNS =
-            List.of("outcome", "refund_state", "refund_amount", "provider_refund_id", "code", "detail");
+    static final List<String> RESULT_COLUMNS = List.of(
+            "outcome",
+            "refund_state",
+            "refund_amount",
+            "paid_amount",
+            "refund_currency",
+            "provider_refund_id",
+            "code",
+            "detail");
 
     private static final List<String> ID_COLUMNS = List.of("operation_key", "payment_id", "provider_payment_id");
     private static final String METADATA_PREFIX = "metadata.";
-    private static final Pattern SCIENTIFIC_NOTATION = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
     private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d{1,16}");
 
     private final CsvFile csv;
     private final Caller caller;
+    private final @Nullable MappedExport export;
     private final List<String> header;
+    private final RoundedIds providerPaymentIds = new RoundedIds();
     private @Nullable CsvRow nextRow;
     private int linesRead;
 
-    BatchFileParser(CsvFile csv, Caller caller) {
+    /** One line's cells in our own format. */
+    private record Fields(List<String> header, List<String> cells) {
+        /** Empty if the column is missing. */
+        String text(String column) {
+            int position = header.indexOf(column);
+            return position < 0 ? "" : cells.get(position);
+        }
+
+        @Nullable
+        String optional(String column) {
+            return text(column).isEmpty() ? null : text(column);
+        }
+    }
+
+    /** {@code export} is null for a file in our own format. */
+    BatchFileParser(CsvFile csv, Caller caller, @Nullable MappedExport export) {
         this.csv = csv;
         this.caller = caller;
-        header = csv.header().stream()
-                .filter(name -> !RESULT_COLUMNS.contains(name))
-                .toList();
-        checkHeader();
-        nextRow = csv.next();
-        if (nextRow == null) {
+        this.export = export;
+        if (export == null) {
+            header = csv.header().stream()
+                    .filter(name -> !RESULT_COLUMNS.contains(name))
+                    .toList();
+            checkHeader();
+        } else {
+            header = export.header();
+            csv.allowUnnamedColumns();
+        }
+        nextRow = firstRow(csv);
+    }
+
+    static boolean hasOwnFormat(CsvFile csv) {
+        return csv.header().contains("operation_key");
+    }
+
+    static CsvRow firstRow(CsvFile csv) {
+        CsvRow row = csv.next();
+        if (row == null) {
             throw new RefusedFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
         }
+        return row;
     }
 
     /** The column names of each line's {@link BatchLine#cells}. */
@@ -64,21 +104,21 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private void checkHeader() {
-        String amount = majorOrMinorColumn("amount");
-        if (header.contains("provider_payment_id") && !header.contains("operation_key") && !header.contains(amount)) {
+        if (!hasOwnFormat(csv)) {
             throw new RefusedFileException(
-                    BatchProblem.PAYMENTS_ONLY,
-                    1,
-                    "this file lists payments, but one file holds both payments and refunds. Add the columns operation_key and"
-                            + " amount (or amount_minor) to it, and fill them in on each payment's line, for example with cancel-1001"
-                            + " and all. For a second refund of a payment, repeat its line with another key");
+                    BatchProblem.MAPPING_INVALID,
+                    "the file has no column operation_key. For an export, say which column is which, such as"
+                            + " provider=stripe, provider_payment_id_column=id, amount=all and occasion=festival");
         }
+        String amount = majorOrMinorColumn("amount");
         List<String> errors = expectedColumns(amount)
-                .validate(header.stream().filter(name -> !isMetadata(name)).toList());
+                .validate(header.stream()
+                        .filter(name -> !isMetadata(name) && !name.startsWith(MappedExport.COLUMN_PREFIX))
+                        .toList());
         if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
-            errors = List.of("a metadata column is repeated");
+            errors = List.of("a column of your own is repeated");
         }
-        if (!errors.isEmpty() || lineLength(header) > BatchUploads.MAX_LINE_LENGTH) {
+        if (!errors.isEmpty() || isTooLong(header)) {
             throw new RefusedFileException(
                     BatchProblem.HEADER_INVALID,
                     1,
@@ -105,8 +145,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return column.startsWith(METADATA_PREFIX) && !column.equals(METADATA_PREFIX);
     }
 
-    private static long lineLength(List<String> cells) {
-        return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
+    static boolean isTooLong(List<String> cells) {
+        return cells.stream().mapToLong(cell -> cell.length() + 1L).sum() > BatchUploads.MAX_LINE_LENGTH;
     }
 
     @Override
@@ -120,33 +160,26 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (row == null) {
             throw new NoSuchElementException();
         }
-        List<String> cells = countLineAndRequireIntactCells(row);
-        nextRow = csv.next();
-        // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if
-        // its last cell is a complete three-letter currency.
-        String unfinished = nextRow == null ? csv.unfinishedColumn(row) : "";
-        if (!unfinished.isEmpty()
-                && !(unfinished.equals("currency") && row.text("currency").length() == 3)) {
+        requireIntact(row, ++linesRead);
+        List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
+        if (isTooLong(cells)) {
             throw new RefusedFileException(
-                    BatchProblem.FILE_CUT_OFF,
+                    BatchProblem.LINE_DAMAGED,
                     row.number(),
-                    "the file ends without a line break, so it may be cut off here. If it is complete, add a line break at its"
-                            + " end, or make currency the last column");
+                    "a line may have " + BatchUploads.MAX_LINE_LENGTH + " characters");
         }
-        String key = row.text("operation_key");
-        try {
-            return new BatchLine.Parsed(row.number(), cells, parseRequest(row));
-        } catch (InvalidValueException wrong) {
-            return new BatchLine.Invalid(
-                    row.number(),
-                    cells,
-                    OperationKey.isValid(key) ? new OperationKey(key) : null,
-                    wrong.code.word(),
-                    wrong.text);
+        var fields = new Fields(header, cells);
+        providerPaymentIds.add(row.number(), fields.text("provider_payment_id"));
+        nextRow = csv.next();
+        if (nextRow == null) {
+            requireCompleteEnd(row);
+            providerPaymentIds.requireIntactColumn();
         }
+        return parseLine(row, fields);
     }
 
-    private List<String> countLineAndRequireIntactCells(CsvRow row) {
+    /** {@code position} counts the file's lines from 1, without its header and empty rows. */
+    static void requireIntact(CsvRow row, int position) {
         if (row.isUndecodable()) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
@@ -154,29 +187,62 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (error != null) {
             throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
         }
-        if (++linesRead > BatchUploads.MAX_LINES) {
+        if (position > BatchUploads.MAX_LINES) {
             throw new RefusedFileException(
                     BatchProblem.TOO_MANY_LINES,
                     row.number(),
                     "a file may have " + BatchUploads.MAX_LINES + " lines; split it");
         }
-        List<String> cells = header.stream().map(row::text).toList();
-        if (lineLength(cells) > BatchUploads.MAX_LINE_LENGTH) {
-            throw new RefusedFileException(
-                    BatchProblem.LINE_DAMAGED,
-                    row.number(),
-                    "a line may have " + BatchUploads.MAX_LINE_LENGTH + " characters");
-        }
-        return cells;
     }
 
-    private BatchLine.Request parseRequest(CsvRow row) throws InvalidValueException {
+    // A last line without a line break may be cut off: 105.00 may have become 10. Such a line is accepted only if its
+    // last cell is a complete three-letter currency, or is in a column that has no name or that we do not read.
+    private void requireCompleteEnd(CsvRow last) {
+        String column = csv.headerAsWritten().getLast();
+        boolean isHarmless = export == null
+                ? column.isEmpty()
+                        || (column.equalsIgnoreCase("currency")
+                                && last.text("currency").length() == 3)
+                : !export.dependsOnLastCell();
+        if (csv.isUnfinished(last) && !isHarmless) {
+            throw new RefusedFileException(
+                    BatchProblem.FILE_CUT_OFF,
+                    last.number(),
+                    "the file ends without a line break, so it may be cut off here. If it is complete, add a line break at its"
+                            + " end, save it as .xlsx, or make currency the last column");
+        }
+    }
+
+    private BatchLine parseLine(CsvRow row, Fields fields) {
+        String key = fields.text("operation_key");
+        String whyLeftOut = export == null ? null : export.whyLeftOut(row);
+        if (whyLeftOut != null) {
+            return new BatchLine.LeftOut(row.number(), fields.cells(), whyLeftOut);
+        }
+        // The result file of an export is uploaded, and this line was left out before.
+        if (export == null && key.isEmpty() && row.text("outcome").equals(LineResult.Outcome.SKIPPED.word())) {
+            return new BatchLine.LeftOut(row.number(), fields.cells(), row.text("detail"));
+        }
+        try {
+            InvalidValueException error = export == null ? null : export.errorOf(row);
+            if (error != null) {
+                throw error;
+            }
+            return new BatchLine.Parsed(row.number(), fields.cells(), parseRequest(fields));
+        } catch (InvalidValueException wrong) {
+            return new BatchLine.Invalid(
+                    row.number(),
+                    fields.cells(),
+                    OperationKey.isValid(key) ? new OperationKey(key) : null,
+                    wrong.code.word(),
+                    wrong.text);
+        }
+    }
+
+    private BatchLine.Request parseRequest(Fields row) throws InvalidValueException {
         for (String column : ID_COLUMNS) {
-            if (SCIENTIFIC_NOTATION.matcher(row.text(column)).matches()) {
-                throw new InvalidValueException(
-                        LineError.ID_DAMAGED,
-                        column + ": a spreadsheet has turned this id into a number and lost digits. Import the original"
-                                + " export again, with this column's type set to Text");
+            if (RoundedIds.isScientific(row.text(column))) {
+                throw RoundedIds.errorOf(column);
             }
         }
         String key = row.text("operation_key");
@@ -214,7 +280,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */
-    private @Nullable ValidPaymentRequest parsePayment(CsvRow row, String paymentId) throws InvalidValueException {
+    private @Nullable ValidPaymentRequest parsePayment(Fields row, String paymentId) throws InvalidValueException {
         Money captured = row.optional(majorOrMinorColumn("captured")) == null
                 ? null
                 : parseMoney(row, majorOrMinorColumn("captured"));
@@ -242,7 +308,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return ((PaymentRequestValidator.Parsed) parsed).request();
     }
 
-    private static String parseCurrency(CsvRow row) throws InvalidValueException {
+    private static String parseCurrency(Fields row) throws InvalidValueException {
         String currency = row.text("currency").toUpperCase(Locale.ROOT);
         if (!Money.isCurrency(currency)) {
             throw new InvalidValueException(
@@ -251,7 +317,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         return currency;
     }
 
-    private static Money parseMoney(CsvRow row, String column) throws InvalidValueException {
+    private static Money parseMoney(Fields row, String column) throws InvalidValueException {
         String currency = parseCurrency(row);
         String text = row.text(column);
         if (column.endsWith("_minor")) {
@@ -273,19 +339,5 @@ final class BatchFileParser implements Iterator<BatchLine> {
                             + ", without a sign or a separator for thousands");
         }
         return major;
-    }
-
-    /** A validation error of one line. It has no stack trace, because a million lines may be wrong. */
-    private static final class InvalidValueException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final LineError code;
-        private final String text;
-
-        InvalidValueException(LineError code, String text) {
-            super(text, null, false, false);
-            this.code = code;
-            this.text = text;
-        }
     }
 }

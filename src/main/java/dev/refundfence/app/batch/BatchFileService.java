@@ -2,22 +2,29 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvWriter;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.WaitingFiles;
+import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.RefundState;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -34,29 +41,116 @@ public final class BatchFileService {
     // At most four uploads at once, which bounds this instance's temporary files (docs/how-to/deploy.md).
     private final Semaphore uploadSlots = new Semaphore(4);
     private final BatchUploads uploads;
+    private final WaitingFiles waitingFiles;
     private final BatchReports reports;
+    private final Providers providers;
     private final Bulkhead bulkhead;
     private final Set<String> callers;
 
-    BatchFileService(BatchUploads uploads, BatchReports reports, Bulkhead bulkhead, RefundsProperties properties) {
+    BatchFileService(
+            BatchUploads uploads,
+            BatchReports reports,
+            Providers providers,
+            Bulkhead bulkhead,
+            RefundsProperties properties) {
         this.uploads = uploads;
+        this.waitingFiles = new WaitingFiles(uploads.transactions());
         this.reports = reports;
+        this.providers = providers;
         this.bulkhead = bulkhead;
         callers = properties.callers().keySet();
     }
 
+    /** What has become of an upload at the desk. */
+    public sealed interface Received {
+        record Stored(BatchUploads.Uploaded uploaded) implements Received {}
+
+        /** The file is an export, which waits under this id until its uploader says how to read it. */
+        record Waiting(String fileId) implements Received {}
+    }
+
     /**
      * Stores the file's lines as a batch, whose lines are then checked in the background. The whole file is parsed first, so that nothing
-     * of a damaged file is stored. Idempotent.
+     * of a damaged file is stored. Idempotent for the same file and mapping.
      *
      * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
-     * @throws RefusedFileException if the file is damaged, cut off or has too many lines
+     * @param bytes CSV, or an Excel workbook
+     * @throws RefusedFileException if the file is damaged, cut off or has too many lines, or the mapping does not fit it
      * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
      *     bytes break off or exceed {@link #MAX_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public BatchUploads.Uploaded upload(String caller, @Nullable String operator, String name, InputStream bytes)
+    public BatchUploads.Uploaded upload(
+            String caller, @Nullable String operator, String name, InputStream bytes, ExportMapping mapping)
             throws IOException {
+        return withTable(caller, operator, table -> {
+            table.receive(bytes);
+            return store(caller, operator, name, table, mapping);
+        });
+    }
+
+    /** Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain WaitingFiles waiting file}, unless it is damaged. */
+    public Received uploadOrKeep(String caller, String operator, String name, InputStream bytes) throws IOException {
+        return withTable(caller, operator, table -> {
+            table.receive(bytes);
+            try (CsvFile csv = table.openCsv()) {
+                if (!BatchFileParser.hasOwnFormat(csv)) {
+                    ExportSummary.read(name, csv, null);
+                    return new Received.Waiting(waitingFiles.keep(operator, name, table.openBytes()));
+                }
+            }
+            return new Received.Stored(store(caller, operator, name, table, ExportMapping.NONE));
+        });
+    }
+
+    /**
+     * Empty if the operator has no such waiting file. Throws as {@link #upload} does.
+     *
+     * @param statusColumn the column whose values are counted; null for the one with a usual name
+     */
+    public Optional<ExportSummary> summarizeWaitingFile(
+            String caller, String operator, String fileId, @Nullable String statusColumn) throws IOException {
+        return withTable(caller, operator, table -> {
+            String name = copyWaitingFile(operator, fileId, table);
+            if (name == null) {
+                return Optional.empty();
+            }
+            try (CsvFile csv = table.openCsv()) {
+                return Optional.of(ExportSummary.read(name, csv, statusColumn));
+            }
+        });
+    }
+
+    /** Like {@link #upload}, and then deletes the waiting file. A refused file goes on waiting. Empty if the operator has no such file. */
+    public Optional<BatchUploads.Uploaded> uploadWaitingFile(
+            String caller, String operator, String fileId, ExportMapping mapping) throws IOException {
+        return withTable(caller, operator, table -> {
+            String name = copyWaitingFile(operator, fileId, table);
+            if (name == null) {
+                return Optional.empty();
+            }
+            BatchUploads.Uploaded uploaded = store(caller, operator, name, table, mapping);
+            waitingFiles.delete(operator, fileId);
+            return Optional.of(uploaded);
+        });
+    }
+
+    public void deleteWaitingFile(String operator, String fileId) {
+        waitingFiles.delete(operator, fileId);
+    }
+
+    /** Returns the file's name; null if it is gone. */
+    private @Nullable String copyWaitingFile(String operator, String fileId, UploadedTable table) throws IOException {
+        var name = new AtomicReference<@Nullable String>();
+        table.fill(into -> waitingFiles.copyTo(operator, fileId, into).ifPresent(name::set));
+        return name.get();
+    }
+
+    private interface TableWork<T> {
+        T apply(UploadedTable emptyTable) throws IOException;
+    }
+
+    private <T> T withTable(String caller, @Nullable String operator, TableWork<T> work) throws IOException {
         // Without this check an operator could name a made-up caller, for which no daily refund limit is configured.
         if (!callers.contains(caller)) {
             throw new ProblemException(BatchProblem.CALLER_UNKNOWN, "caller must be one of refunds.callers");
@@ -70,35 +164,28 @@ public final class BatchFileService {
                         "other files are being stored; upload this one again in a moment",
                         Bulkhead.RETRY_AFTER);
             }
-            try {
-                return receiveAndStore(caller, operator, name, bytes);
+            try (UploadedTable table = new UploadedTable()) {
+                return work.apply(table);
             } finally {
                 uploadSlots.release();
             }
         }
     }
 
-    private BatchUploads.Uploaded receiveAndStore(
-            String caller, @Nullable String operator, String name, InputStream bytes) throws IOException {
-        try (UploadedFile upload = new UploadedFile()) {
-            String sha256 = upload.receive(bytes, MAX_BYTES);
-            try (CsvFile csv = openCsvOrRefuse(upload)) {
-                new BatchFileParser(csv, new Caller(caller)).forEachRemaining(line -> {});
-            }
-            try (CsvFile csv = openCsvOrRefuse(upload)) {
-                BatchFileParser lines = new BatchFileParser(csv, new Caller(caller));
-                var file = new BatchUploads.FileInfo(
-                        new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
-                return uploads.upload(file, lines, sha256);
-            }
+    private BatchUploads.Uploaded store(
+            String caller, @Nullable String operator, String name, UploadedTable table, ExportMapping mapping)
+            throws IOException {
+        MappedExport export;
+        try (CsvFile csv = table.openCsv()) {
+            export = mapping.isGiven() ? new MappedExport(ExportColumns.of(csv), mapping, providers) : null;
+            new BatchFileParser(csv, new Caller(caller), export).forEachRemaining(line -> {});
         }
-    }
-
-    private static CsvFile openCsvOrRefuse(UploadedFile upload) throws IOException {
-        try {
-            return upload.openCsv();
-        } catch (IllegalArgumentException noHeader) {
-            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, 1, "" + noHeader.getMessage());
+        try (CsvFile csv = table.openCsv()) {
+            BatchFileParser lines = new BatchFileParser(csv, new Caller(caller), export);
+            var file =
+                    new BatchUploads.FileInfo(new Caller(caller), operator, name, lines.header(), "" + csv.delimiter());
+            return uploads.upload(
+                    file, lines, export == null ? table.sha256() : Sha256.hex(table.sha256() + export.identity()));
         }
     }
 
@@ -108,21 +195,31 @@ public final class BatchFileService {
 
     /**
      * Writes the uploaded lines with their outcomes as they are now, as CSV in UTF-8, escaped so that a spreadsheet runs no cell as a
-     * formula. An upload that was separated by semicolons gets semicolons back. The stream stays open. Call it only if {@link
-     * #areAllLinesChecked}.
+     * formula. An upload that was separated by semicolons gets semicolons back, and decimal commas, which the spreadsheets that write
+     * semicolons expect. The stream stays open. Call it only if {@link #areAllLinesChecked}.
      */
     public void writeResultFile(Batch batch, OutputStream bytes) throws IOException {
+        boolean hasSemicolons = batch.format().equals(";");
         CsvWriter csv = new CsvWriter(
                 bytes,
-                batch.format().equals(";") ? ';' : ',',
+                hasSemicolons ? ';' : ',',
                 Stream.concat(batch.header().stream(), BatchFileParser.RESULT_COLUMNS.stream())
                         .toArray(String[]::new));
         reports.forEachLine(batch.id(), line -> {
+            Money amount = line.amount();
+            String number = amount == null
+                    ? null
+                    : BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
+                            .toPlainString()
+                            .replace('.', hasSemicolons ? ',' : '.');
             List<@Nullable Object> cells = new ArrayList<>(line.cells());
             cells.addAll(Arrays.<@Nullable Object>asList(
                     line.outcome().word(),
                     line.state() == null ? null : line.state().word(),
-                    line.amount(),
+                    number,
+                    // A duplicate line has no amount, so each refund counts once.
+                    line.state() == RefundState.SUCCEEDED ? number : null,
+                    amount == null ? null : amount.currency(),
                     line.providerRefundId(),
                     line.code(),
                     line.message()));

@@ -7,15 +7,17 @@ import dev.refundfence.http.ProblemCode;
  * change.
  */
 public enum BatchProblem implements ProblemCode {
-    /** The file is empty, or is not text in UTF-8 or UTF-16. Save it as CSV; Excel calls that "CSV UTF-8". */
+    /** The file is empty, or is neither text in UTF-8 or UTF-16 nor an Excel workbook that we can read. Save it as CSV; Excel calls that "CSV UTF-8". */
     FILE_UNREADABLE(422, "File unreadable"),
     /** A column is missing, unknown or repeated. Fix the first row as {@code detail} says. */
     HEADER_INVALID(422, "Header invalid"),
-    /** The file lists payments, and no refunds. Add the columns {@code operation_key} and {@code amount}. */
-    PAYMENTS_ONLY(422, "Payments without refunds"),
+    /** The file is an export, and the query does not say how to read it, or does not fit it. Fix the parameter that {@code detail} names. */
+    MAPPING_INVALID(422, "Mapping invalid"),
+    /** The Excel workbook has a formula, a hidden row or a second sheet with content. Fix what {@code detail} names, or save the sheet as CSV. */
+    WORKBOOK_UNCLEAR(422, "Workbook unclear"),
     /** The file has only its header. Add a line for each refund. */
     NO_LINES(422, "No lines"),
-    /** A line has too few or too many cells, an unclosed quote, or more than 8,000 characters. Fix the line that {@code detail} names. */
+    /** A line has too few or too many cells, an unclosed quote, rounded ids, or more than 8,000 characters. Fix the line that {@code detail} names. */
     LINE_DAMAGED(422, "Line damaged"),
     /**
      * The last line has no line break, so the file may be cut off. If it is complete, add a line break, or make {@code currency} the last

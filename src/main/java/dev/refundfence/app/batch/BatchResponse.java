@@ -61,7 +61,8 @@ public record BatchResponse(
      * What a batch will pay.
      *
      * @param totals The payable lines, by provider and currency.
-     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded} and {@code refused}. The first are paid, and the second if the start has {@code pay_repeats}.
+     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded},
+     *     {@code left_out} and {@code refused}. The first are paid, and the second if the start has {@code pay_repeats}.
      * @param seconds The least time that sending takes at the providers' rate limits.
      * @param dailyLimitLeftMinor By currency, what would remain of the caller's daily refund limit if the batch started now. A negative
      *     amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the
@@ -92,6 +93,7 @@ public record BatchResponse(
      * @param repeatedLines How many of the lines look repeated, and are paid only with {@code pay_repeats}.
      * @param repeatedMinor Their part of the sum.
      * @param repeatsInFile How many of those have the payment and amount of an earlier line.
+     * @param paymentsWereRead Whether the provider was asked about each payment. If not, the preview knows only the refunds that were reported to us.
      * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows balances.
      */
     public record BatchTotal(
@@ -103,6 +105,7 @@ public record BatchResponse(
             int repeatedLines,
             long repeatedMinor,
             int repeatsInFile,
+            boolean paymentsWereRead,
             @Nullable Boolean balanceCovers) {
         static BatchTotal of(BatchReports.Total total) {
             Long balance = total.balanceMinor();
@@ -116,6 +119,7 @@ public record BatchResponse(
                     total.repeatedLines(),
                     total.repeatedMinor(),
                     total.repeatsInFile(),
+                    total.paymentsWereRead(),
                     balance == null ? null : balance >= sum);
         }
     }

@@ -12,6 +12,12 @@ public final class RefusedFileException extends RuntimeException {
         this.code = code;
     }
 
+    /** For what is wrong with no particular line. */
+    RefusedFileException(BatchProblem code, String message) {
+        super(message);
+        this.code = code;
+    }
+
     public BatchProblem code() {
         return code;
     }

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Uploads a CSV file of refund requests as a batch, and polls the batch until it ends or needs an operator (docs/how-to/submit-files.md).
+ * Uploads a file of refund requests as a batch, and polls the batch until it ends or needs an operator (docs/how-to/submit-files.md).
  * The server keeps all state, so an interrupted command can be run again.
  */
 @Command(
@@ -45,7 +46,8 @@ import tools.jackson.databind.JsonNode;
         },
         footer = {
             "",
-            "The file is CSV with the columns operation_key,payment_id,amount,currency. See docs/how-to/submit-files.md.",
+            "The file is CSV or Excel: an export with --map, or the columns operation_key,payment_id,amount,currency.",
+            "See docs/how-to/submit-files.md.",
             "Exit status: 0 every line is paid; 1 the batch has ended with unpaid lines, or the login is refused;",
             "2 the file is refused, and nothing was stored; 3 no answer; 4 the batch waits for a person.",
             "After 3 or 4, run the same command again."
@@ -84,6 +86,13 @@ final class Submit implements Callable<Integer> {
             description =
                     "Log in as an operator, and upload for this caller. A second operator approves with the same command.")
     private @Nullable String caller;
+
+    @Option(
+            names = "--map",
+            paramLabel = "NAME=VALUE",
+            description = "How to read an export, such as --map provider=stripe --map provider_payment_id_column=id"
+                    + " --map amount=all --map occasion=festival.")
+    private Map<String, String> mapping = new LinkedHashMap<>();
 
     @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
     private @Nullable Path resultFile;
@@ -142,12 +151,15 @@ final class Submit implements Callable<Integer> {
         // Checks the login with a small request first. The HTTP client would miss a refusal that arrives while it is
         // still sending a large body.
         api.get("/batches?limit=1");
-        String path = "/batches?name=" + encode(input.name()) + (caller == null ? "" : "&caller=" + encode(caller));
+        String path = "/batches?name=" + encode(input.name()) + (caller == null ? "" : "&caller=" + encode(caller))
+                + mapping.entrySet().stream()
+                        .map(option -> "&" + encode(option.getKey()) + "=" + encode(option.getValue()))
+                        .collect(Collectors.joining());
         Reply reply;
         try (ProgressDisplay bar = new ProgressDisplay("uploading bytes", input.size())) {
             reply = api.upload(path, input, bar::stepTo);
         }
-        if (reply.status() == 413 || reply.status() == 422) {
+        if (reply.status() == 413 || reply.status() == 422 || reply.code().equals("parameter_invalid")) {
             throw new IllegalArgumentException(reply.code() + ": " + reply.detail());
         }
         return throwIfTemporaryError(reply);
@@ -310,7 +322,9 @@ final class Submit implements Callable<Integer> {
         }
         // A line is skipped if an earlier refund has its idempotency key. Only the result file shows whether that
         // refund has succeeded, so paid lines are counted there and not in the batch's outcome counts.
-        long unpaid = batch.path("lines").asLong() - countSucceededLines(saved);
+        long unpaid = batch.path("lines").asLong()
+                - batch.at("/preview/verdicts/left_out").asLong()
+                - countSucceededLines(saved);
         print(unpaid == 0 ? "every line is paid" : "lines not paid: " + unpaid + "; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
@@ -318,7 +332,7 @@ final class Submit implements Callable<Integer> {
     private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
         Path target = resultFile != null
                 ? resultFile
-                : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.csv$", ""))
+                : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.(csv|xlsx)$", ""))
                         + (batch.hasNonNull("source_id") ? ".batch-" + batch.path("id") : "")
                         + ".result.csv");
         Path part = target.resolveSibling(target.getFileName() + ".part");

@@ -3,12 +3,18 @@ package dev.refundfence.app.desk;
 import static dev.refundfence.app.desk.Messages.message;
 
 import dev.refundfence.app.batch.BatchFileService;
+import dev.refundfence.app.batch.BatchFileService.Received;
+import dev.refundfence.app.batch.BatchProblem;
+import dev.refundfence.app.batch.ExportSummary;
 import dev.refundfence.app.batch.RefusedFileException;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchUploads.Uploaded;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.provider.ProviderGateway;
 import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -25,21 +31,32 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Uploads a file of refunds as a batch, and downloads the batch's results as CSV. Both files are streamed, not held in memory. */
+/**
+ * Uploads a file of refunds as a batch, and downloads the batch's results as CSV. An export waits in between, while its uploader says which
+ * column is which. No file is held in memory.
+ */
 @Controller
 class BatchFileController {
 
     static final String UPLOAD_PATH = "/desk/batches/upload";
+    static final String COLUMNS_PATH = "/desk/batches/columns";
 
     private final BatchFileService files;
     private final Batches batches;
     private final CsvExports exports;
+    private final Providers providers;
     private final Set<String> callers;
 
-    BatchFileController(BatchFileService files, Batches batches, CsvExports exports, RefundsProperties properties) {
+    BatchFileController(
+            BatchFileService files,
+            Batches batches,
+            CsvExports exports,
+            Providers providers,
+            RefundsProperties properties) {
         this.files = files;
         this.batches = batches;
         this.exports = exports;
+        this.providers = providers;
         this.callers = new TreeSet<>(properties.callers().keySet());
     }
 
@@ -63,19 +80,92 @@ class BatchFileController {
             throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
         }
         try (InputStream bytes = file.getInputStream()) {
-            Uploaded uploaded = files.upload(caller, user.name(), file.getSubmittedFileName(), bytes);
-            if (!uploaded.isNew()) {
-                Notice.flashSuccess(redirect, message("batch_upload.same_file"));
-            }
-            return BatchPagesController.redirectToBatch(uploaded.batch().id());
+            return switch (files.uploadOrKeep(caller, user.name(), file.getSubmittedFileName(), bytes)) {
+                case Received.Stored(Uploaded uploaded) -> redirectToBatch(uploaded, redirect);
+                case Received.Waiting(String fileId) ->
+                    "redirect:" + COLUMNS_PATH + "?file=" + fileId + "&caller=" + CurrentUser.encode(caller);
+            };
         } catch (RefusedFileException refused) {
-            Message why = new Message(
-                    Message.translatedSummary(refused.code().word()),
-                    Message.toSentence(String.valueOf(refused.getMessage())));
-            model.addAttribute("caller", caller)
-                    .addAttribute(Notice.ATTRIBUTE, Notice.refusal(why.prefixedWith(message("batch_upload.refused"))));
+            model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(refused));
             return form(model);
         }
+    }
+
+    @GetMapping(COLUMNS_PATH)
+    String askForColumns(@RequestParam String file, @RequestParam String caller, CurrentUser user, Model model)
+            throws IOException {
+        ExportSummary export = files.summarizeWaitingFile(caller, user.name(), file, null)
+                .orElseThrow(BatchFileController::fileIsGone);
+        ProviderGateway guessed = providers.find(export.guess().provider());
+        boolean needsCaptured =
+                guessed != null && !guessed.contract().capabilities().readsPayment();
+        return columnsPage(file, caller, export, ColumnsForm.preselect(export, needsCaptured), model);
+    }
+
+    /** Makes the waiting file a batch, or deletes it if {@code discard} is set. Otherwise the form is shown again, with what was entered. */
+    @PostMapping(COLUMNS_PATH)
+    String takeColumns(
+            @RequestParam String file,
+            @RequestParam String caller,
+            @RequestParam(defaultValue = "false") boolean discard,
+            ColumnsForm form,
+            CurrentUser user,
+            Model model,
+            RedirectAttributes redirect)
+            throws IOException {
+        if (discard) {
+            files.deleteWaitingFile(user.name(), file);
+            Notice.flashSuccess(redirect, message("export.discarded"));
+            return "redirect:/desk/batches/new";
+        }
+        Notice notice;
+        if (!form.hasSeenStatuses() || form.lacksStatuses()) {
+            notice = Notice.refusal(message("export.tick_statuses"));
+        } else {
+            try {
+                return redirectToBatch(
+                        files.uploadWaitingFile(caller, user.name(), file, form.toMapping())
+                                .orElseThrow(BatchFileController::fileIsGone),
+                        redirect);
+            } catch (RefusedFileException refused) {
+                notice = notice(refused);
+            }
+        }
+        ExportSummary export = files.summarizeWaitingFile(
+                        caller, user.name(), file, form.toMapping().statusColumn())
+                .orElseThrow(BatchFileController::fileIsGone);
+        return columnsPage(file, caller, export, form, model.addAttribute(Notice.ATTRIBUTE, notice));
+    }
+
+    private String columnsPage(String file, String caller, ExportSummary export, ColumnsForm form, Model model) {
+        model.addAttribute("file", file)
+                .addAttribute("caller", caller)
+                .addAttribute("export", export)
+                .addAttribute("form", form)
+                .addAttribute("providers", new TreeSet<>(providers.names()))
+                .addAttribute("registered", ColumnsForm.REGISTERED);
+        return "batch-columns";
+    }
+
+    private static String redirectToBatch(Uploaded uploaded, RedirectAttributes redirect) {
+        if (!uploaded.isNew()) {
+            Notice.flashSuccess(redirect, message("batch_upload.same_file"));
+        }
+        return BatchPagesController.redirectToBatch(uploaded.batch().id());
+    }
+
+    private static Notice notice(RefusedFileException refused) {
+        Message why = new Message(
+                Message.translatedSummary(refused.code().word()),
+                Message.toSentence(String.valueOf(refused.getMessage())));
+        return Notice.refusal(
+                refused.code() == BatchProblem.MAPPING_INVALID
+                        ? why
+                        : why.prefixedWith(message("batch_upload.refused")));
+    }
+
+    private static ProblemException fileIsGone() {
+        return DeskProblem.DESK_NOT_FOUND.exception("export.gone");
     }
 
     @GetMapping("/desk/batch.csv")

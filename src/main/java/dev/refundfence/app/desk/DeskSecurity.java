@@ -113,7 +113,11 @@ class DeskSecurity {
         paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
                 .hasAnyAuthority("reviewer", "approver");
 
-        paths.requestMatchers(HttpMethod.POST, BatchFileController.UPLOAD_PATH, "/desk/batch/check-again")
+        paths.requestMatchers(
+                        HttpMethod.POST,
+                        BatchFileController.UPLOAD_PATH,
+                        BatchFileController.COLUMNS_PATH,
+                        "/desk/batch/check-again")
                 .hasAuthority("reviewer");
         paths.requestMatchers(HttpMethod.POST, "/desk/batch/approve", "/desk/batch/topped-up")
                 .hasAuthority("approver");

@@ -1,5 +1,6 @@
 package dev.refundfence.app.dispatch;
 
+import dev.refundfence.engine.batch.WaitingFiles;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
@@ -23,12 +24,14 @@ final class Sweep {
     private final LowBalances lowBalances;
     private final OrphanMatcher orphanMatcher;
     private final PersonalContent personalContent;
+    private final WaitingFiles waitingFiles;
 
     Sweep(Transactions transactions, PersonalContent personalContent) {
         this.holds = new Holds(transactions);
         this.lowBalances = new LowBalances(transactions);
         this.orphanMatcher = new OrphanMatcher(transactions);
         this.personalContent = personalContent;
+        this.waitingFiles = new WaitingFiles(transactions);
     }
 
     /**
@@ -49,6 +52,7 @@ final class Sweep {
                 LOG.info("matched {} pieces of evidence that came before their refund was known", matched);
             }
             personalContent.eraseNextExpired();
+            waitingFiles.deleteExpired();
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }

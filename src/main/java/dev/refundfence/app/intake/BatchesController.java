@@ -6,9 +6,11 @@ import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
+import dev.refundfence.app.batch.ExportMapping;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.http.CsvBody;
+import dev.refundfence.http.RequestReader;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -17,8 +19,11 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestAttribute;
@@ -45,9 +50,16 @@ class BatchesController {
      */
     record StartBody(String digest, @Nullable Boolean payRepeats) {}
 
+    /** Spring would otherwise take a query parameter such as {@code amount[0]} for a property path, and fail before it is refused. */
+    @InitBinder
+    void bindByConstructorOnly(WebDataBinder binder) {
+        binder.setDeclarativeBinding(true);
+    }
+
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
-     * itself, with {@code Content-Type: text/csv} and at most 256 MiB. The same bytes again give the same batch, unless that was cancelled.
+     * itself, as CSV or Excel, with at most 256 MiB. For an export with columns of its own, the query says how to read it. The same bytes,
+     * read in the same way, give the same batch, unless that was cancelled.
      * For a new preview of its refused lines, check it again.
      *
      * @param name The file's name, for display.
@@ -59,15 +71,18 @@ class BatchesController {
     ResponseEntity<BatchResponse> upload(
             @RequestAttribute(CALLER) String caller,
             @RequestParam(required = false) @Nullable String name,
+            @ParameterObject ExportMapping mapping,
             @RequestBody(
                             required = true,
-                            content =
-                                    @Content(
-                                            mediaType = "text/csv",
-                                            schema = @Schema(type = "string", format = "binary")))
+                            content = {
+                                @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")),
+                                @Content(
+                                        mediaType = RequestReader.EXCEL,
+                                        schema = @Schema(type = "string", format = "binary"))
+                            })
                     CsvBody file)
             throws IOException {
-        return api.upload(actor(caller), caller, name, file.open());
+        return api.upload(actor(caller), caller, name, file.open(), mapping);
     }
 
     /**

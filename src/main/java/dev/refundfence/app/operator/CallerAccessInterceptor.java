@@ -58,6 +58,7 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
             "/desk/batches",
             "/desk/batches/new",
             "/desk/batches/upload",
+            "/desk/batches/columns",
             "/desk/batch",
             "/desk/batch.csv",
             "/desk/batch/progress",

@@ -2,6 +2,7 @@ package dev.refundfence.app.reviews;
 
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchResponse;
+import dev.refundfence.app.batch.ExportMapping;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.http.RequestReader;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -13,8 +14,11 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -50,24 +54,37 @@ class OperatorBatchesController {
      */
     record StopBody(@Nullable String reason) {}
 
+    /** Spring would otherwise take a query parameter such as {@code amount[0]} for a property path, and fail before it is refused. */
+    @InitBinder
+    void bindByConstructorOnly(WebDataBinder binder) {
+        binder.setDeclarativeBinding(true);
+    }
+
     /**
-     * Uploads a file of refunds in a caller's name, with {@code Content-Type: text/csv}. Another operator must approve it.
+     * Uploads a file of refunds in a caller's name, as CSV or Excel. For an export with columns of its own, the query says how to read it.
+     * Another operator must approve it.
      *
      * @param caller The caller that owns the payments.
      * @param name The file's name, for display.
      */
     @PostMapping
-    @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
+    @RequestBody(
+            required = true,
+            content = {
+                @Content(mediaType = "text/csv", schema = @Schema(type = "string")),
+                @Content(mediaType = RequestReader.EXCEL, schema = @Schema(type = "string", format = "binary"))
+            })
     @ApiResponse(responseCode = "200", description = "Already uploaded")
     @ApiResponse(responseCode = "201", description = "Uploaded")
     ResponseEntity<BatchResponse> uploadBatch(
             @RequestParam(defaultValue = "") String caller,
             @RequestParam(required = false) @Nullable String name,
+            @ParameterObject ExportMapping mapping,
             HttpServletRequest request,
             Principal operator)
             throws IOException {
-        RequestReader.requireCsv(request);
-        return api.upload(actor(operator), caller, name, request.getInputStream());
+        RequestReader.requireCsvOrExcel(request);
+        return api.upload(actor(operator), caller, name, request.getInputStream(), mapping);
     }
 
     /**

@@ -49,7 +49,7 @@ public final class RequestSecurityChecks {
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
     static @Nullable Problem checkContentType(HttpServletRequest request) {
         boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
-                && RequestReader.isCsv(request.getContentType());
+                && (RequestReader.isCsv(request.getContentType()) || RequestReader.isExcel(request.getContentType()));
         return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
                 ? null
                 : RequestProblem.MEDIA_TYPE_UNSUPPORTED.toProblem(

@@ -13,7 +13,7 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
+import java.security.DigestOutputStream;
 import java.util.HexFormat;
 import org.springframework.util.StreamUtils;
 
@@ -35,29 +35,51 @@ public final class UploadedFile implements Closeable {
                 StandardOpenOption.DELETE_ON_CLOSE);
     }
 
+    /** Writes a file's bytes. */
+    public interface Source {
+        void writeTo(OutputStream bytes) throws IOException;
+    }
+
     /**
      * Copies the stream to disk, and returns its SHA-256 in hex. Throws a {@link ProblemException} if the stream breaks
      * off or exceeds {@code maxBytes}, which must be a multiple of 1 MiB.
      */
     public String receive(InputStream bytes, long maxBytes) throws IOException {
-        MessageDigest digest = Sha256.newDigest();
-        OutputStream into = Channels.newOutputStream(copy);
-        byte[] chunk = new byte[BUFFER_BYTES];
-        for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
-            if (copy.position() + length > maxBytes) {
-                throw new ProblemException(
-                        RequestProblem.BODY_TOO_LARGE,
-                        "the file may have at most " + (maxBytes >> 20) + " MiB; upload it in parts");
+        return fill(
+                into -> {
+                    byte[] chunk = new byte[BUFFER_BYTES];
+                    for (int length = read(bytes, chunk); length >= 0; length = read(bytes, chunk)) {
+                        into.write(chunk, 0, length);
+                    }
+                },
+                maxBytes);
+    }
+
+    /** Like {@link #receive}, for bytes that {@code source} writes. */
+    public String fill(Source source, long maxBytes) throws IOException {
+        var into = new DigestOutputStream(Channels.newOutputStream(copy), Sha256.newDigest()) {
+            @Override
+            public void write(byte[] chunk, int offset, int length) throws IOException {
+                if (copy.position() + length > maxBytes) {
+                    throw new ProblemException(
+                            RequestProblem.BODY_TOO_LARGE,
+                            "the file may have at most " + (maxBytes >> 20) + " MiB; upload it in parts");
+                }
+                super.write(chunk, offset, length);
             }
-            digest.update(chunk, 0, length);
-            into.write(chunk, 0, length);
-        }
-        return HexFormat.of().formatHex(digest.digest());
+        };
+        source.writeTo(into);
+        return HexFormat.of().formatHex(into.getMessageDigest().digest());
+    }
+
+    /** Opens the copy from its start. The stream need not be closed. Use only the stream that was opened last. */
+    public InputStream open() throws IOException {
+        return StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)));
     }
 
     /** Opens the copy as CSV from its start. Throws {@link IllegalArgumentException} if the header is unreadable. */
     public CsvFile openCsv() throws IOException {
-        return new CsvFile(TextFiles.open(StreamUtils.nonClosing(Channels.newInputStream(copy.position(0)))));
+        return new CsvFile(TextFiles.open(open()));
     }
 
     @Override

@@ -115,8 +115,8 @@ class BatchFileParserTest {
         assertThat(refusal("operation_key,payment,amount,currency\nk,p,5,EUR\n"))
                 .contains("missing columns: payment_id");
         assertThat(refusal("payment_id,provider,provider_payment_id,captured_minor,currency\np,stripe,pi_1,5,EUR\n"))
-                .startsWith("payments_only line 1")
-                .contains("Add the columns operation_key and amount");
+                .startsWith("mapping_invalid")
+                .contains("no column operation_key", "provider_payment_id_column=id");
     }
 
     @Test
@@ -124,7 +124,7 @@ class BatchFileParserTest {
     void line_after_the_millionth_refuses_the_file() throws IOException {
         byte[] bytes = utf8(HEADER + "k,p,all,\n".repeat(BatchUploads.MAX_LINES + 1));
         try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
-            BatchFileParser file = new BatchFileParser(csv, SHOP);
+            BatchFileParser file = new BatchFileParser(csv, SHOP, null);
 
             assertThat(catchThrowableOfType(RefusedFileException.class, () -> file.forEachRemaining(line -> {})))
                     .hasMessageStartingWith("line 1000002:")
@@ -152,7 +152,7 @@ class BatchFileParserTest {
     private static List<BatchLine> read(byte[] bytes) throws IOException {
         try (CsvFile csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(bytes)))) {
             List<BatchLine> lines = new ArrayList<>();
-            new BatchFileParser(csv, SHOP).forEachRemaining(lines::add);
+            new BatchFileParser(csv, SHOP, null).forEachRemaining(lines::add);
             return lines;
         }
     }

@@ -69,6 +69,8 @@ class CallerAccessTest {
             GET /desk/batches
             POST /desk/batches/upload?caller=shop
             POST /desk/batches/upload?caller%5B%5D=shop
+            GET /desk/batches/columns?caller=shop&file=none
+            POST /desk/batches/columns caller=shop&file=none
             GET /desk/batch?id=$batch
             GET /desk/batch.csv?id=$batch
             GET /desk/batch/progress?id=$running&seen=x

@@ -32,6 +32,25 @@ class BatchUploadTest {
     }
 
     @Test
+    void export_is_one_batch_for_each_way_of_reading_it() {
+        String path = "/v1/batches?name=" + name + "&payment_id_column=Order&currency=EUR";
+        String export = "Order\n" + name + "\n";
+
+        Response first = IntakeClient.send(upload(path + "&amount=4.50&occasion=Show+7", export));
+        Response again = IntakeClient.send(upload(path + "&amount=4.50&occasion=show7", export));
+        Response corrected = IntakeClient.send(upload(path + "&amount=45.00&occasion=show7", export));
+
+        assertThat(List.of(first.brief(), again.brief(), corrected.brief()))
+                .containsExactly("201 checking", "200 checking", "201 checking");
+        assertThat(IntakeClient.send(upload(path + "&amount=all", export)).brief())
+                .isEqualTo("422 mapping_invalid");
+        assertThat(IntakeClient.send(upload(path + "&amount%5B0%5D=all", export))
+                        .brief())
+                .isEqualTo("400 parameter_invalid");
+        assertThat(stored()).isEqualTo(2);
+    }
+
+    @Test
     void body_that_was_not_signed_is_not_stored() {
         Response changed = IntakeClient.send(upload(file).POST(BodyPublishers.ofString(file.replace(",5,", ",500,"))));
         Response added = IntakeClient.send(upload("").POST(BodyPublishers.ofString(file)));
@@ -81,7 +100,11 @@ class BatchUploadTest {
     }
 
     private HttpRequest.Builder upload(String body) {
-        return shop.signed("POST", "/v1/batches?name=" + name, null, body).setHeader("Content-Type", "text/csv");
+        return upload("/v1/batches?name=" + name, body);
+    }
+
+    private HttpRequest.Builder upload(String path, String body) {
+        return shop.signed("POST", path, null, body).setHeader("Content-Type", "text/csv");
     }
 
     private long stored() {

@@ -120,7 +120,9 @@ final class IntakeFixture implements AutoCloseable {
         put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
         put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         put(beans, Payments.class, () -> payments);
-        var registrations = new Registrations(transactions, new Providers(Map.of("ledger", ledger())));
+        var providers = new Providers(Map.of("ledger", ledger()));
+        put(beans, Providers.class, () -> providers);
+        var registrations = new Registrations(transactions, providers);
         put(beans, Registrations.class, () -> registrations);
         RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT);
         put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));

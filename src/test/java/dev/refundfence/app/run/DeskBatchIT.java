@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.FilePayload;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -65,8 +67,9 @@ class DeskBatchIT {
         try (DeskBrowser ann = scene.ann();
                 DeskBrowser bob = scene.bob()) {
             ann.open("/desk/batches").follow("Upload a file").assertAccessible();
-            assertThat(upload(ann, "key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8)).text())
-                    .contains("nothing of it is paid", "missing columns: operation_key", "<img src=x>");
+            assertThat(upload(ann, "operation_key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8))
+                            .text())
+                    .contains("nothing of it is paid", "missing columns: payment_id", "<img src=x>");
             awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
             assertThat(ann.assertAccessible().text())
                     .contains(
@@ -127,6 +130,70 @@ class DeskBatchIT {
         assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8_950L));
         assertThat(scene.moved("festival-early")).containsExactly(4_000L, 4_000L);
         assertThat(scene.shop.movedAtLedger("fair-77")).isEmpty();
+    }
+
+    @Test
+    void stripes_export_is_paid_with_one_upload_and_without_javascript() throws IOException {
+        List<String> orders = keys("gala-", 12);
+        List<String> rows = new ArrayList<>();
+        for (String order : orders) {
+            String payment = DeskScene.atStripe(order);
+            scene.stripe.capture(payment, 4_500, "eur");
+            rows.add(exportRow(FakeStripe.chargeOf(payment), payment, "Paid"));
+        }
+        String retried = DeskScene.atStripe(orders.getFirst());
+        rows.addFirst(exportRow(scene.stripe.addFailedCharge(retried), retried, "Failed"));
+
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            uploadExport(bob, rows);
+            assertThat(ann.open(pathOf(bob)).text()).contains("This file waits no longer");
+            assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
+            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion", "Winter gala");
+            assertThat(bob.press("Check and show the preview").text()).contains("without a separator for thousands");
+            bob.choose("All that is left").press("Check and show the preview");
+
+            String page = pathOf(bob);
+            awaitText(ann.open(page), "12 refunds for €540.00");
+            assertThat(ann.assertAccessible().text()).contains("Left out 1").doesNotContain("is refused");
+            awaitText(ann.press("Approve and send €540.00"), "Finished");
+            List<String> result = bob.open(page).download("Download the result");
+            assertThat(result)
+                    .filteredOn(
+                            line -> line.contains("@example.com") && line.contains(",paid,succeeded,45.00,45.00,EUR,"))
+                    .hasSize(12);
+            assertThat(result.get(1)).contains(",skipped,").endsWith("Status: failed");
+
+            uploadExport(ann, rows.reversed())
+                    .assertAccessible()
+                    .picture("batch-columns")
+                    .type("Occasion", "winter-gala");
+            ann.select("Column with the status", "Captured").press("Check and show the preview");
+            assertThat(ann.text()).contains("Tick the statuses", "true 12 lines false 1 line");
+            awaitText(ann.toggle("false").press("Check and show the preview"), "Asked for before");
+            assertThat(ann.text()).contains("Asked for before 12", "Left out 1");
+            ann.follow("Cancel the batch").type("Reason", "nothing new").press("Cancel the batch");
+
+            String waiting = pathOf(uploadExport(ann, rows));
+            assertThat(ann.press("Delete the file").open(waiting).text()).contains("This file waits no longer");
+        }
+        assertThat(orders).allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(4_500L));
+    }
+
+    private static String exportRow(String charge, String payment, String status) {
+        return "%s,2026-11-02 10:00:00,45.00,0.00,eur,%s,<b>Gala</b>,%s,buyer%s@example.com,%s\n"
+                .formatted(charge, status.equals("Paid"), status, payment.substring(payment.length() - 2), payment);
+    }
+
+    private static DeskBrowser uploadExport(DeskBrowser person, List<String> rows) {
+        String file =
+                "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Description,Status,Customer Email,PaymentIntent ID\n"
+                        + String.join("", rows);
+        return upload(person, "unified_payments.csv", file.getBytes(UTF_8), "Caller", "Upload and check");
+    }
+
+    private static String pathOf(DeskBrowser person) {
+        return person.page.url().substring(scene.stack.applicationUrl().length());
     }
 
     @Test

@@ -191,6 +191,7 @@ class DeskNewRefundIT {
             for (String path : List.of(
                     "new-refund",
                     "batches/upload",
+                    "batches/columns",
                     "batch/approve",
                     "batch/pause",
                     "batch/resume",

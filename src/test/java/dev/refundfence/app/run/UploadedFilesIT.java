@@ -3,10 +3,12 @@ package dev.refundfence.app.run;
 import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.batch.Workbook;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.client.Batch;
 import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.Export;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
@@ -15,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +60,8 @@ class UploadedFilesIT {
                 .endsWith("exit 1");
 
         String result = Files.readString(folder.resolve("refunds.result.csv"));
-        assertThat(result).contains(";all;'=1+1;EUR;paid;succeeded;45.00 EUR;re_", ";late,'=2+2;", ";EUR;refused;");
+        assertThat(result)
+                .contains(";all;'=1+1;EUR;paid;succeeded;45,00;45,00;EUR;re_", ";late,'=2+2;", ";EUR;refused;");
         Files.writeString(file, result.replace(";1.500;", ";1,50;"));
         assertThat(refunds("submit", "--yes", file))
                 .contains("finished: 1 paid, 2 skipped", "every line is paid")
@@ -87,6 +91,69 @@ class UploadedFilesIT {
         assertThat(refunds("submit", "--yes", "--check-again", "--pay-repeats", file))
                 .endsWith("exit 0");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L, 500L);
+    }
+
+    @Test
+    void exports_of_the_same_payments_pay_once_in_any_order_format_and_form_of_id() throws IOException {
+        List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
+        String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
+        Path export = Files.writeString(folder.resolve("export.csv"), """
+                id,Amount,PaymentIntent ID,Status
+                %s,80.00,pi_export_1,Failed
+                ch_export_1,80.00,pi_export_1,Paid
+                ch_export_2,80.00,pi_export_2,Paid
+                """.formatted(declined));
+
+        assertThat(refunds(
+                        "submit",
+                        "--yes",
+                        "--map=provider=stripe",
+                        "--map=provider_payment_id_column=id",
+                        "--map=amount=20.00",
+                        "--map=currency=EUR",
+                        "--map=occasion=Late show",
+                        export))
+                .contains("40.00 EUR in 2 refunds", "every line is paid")
+                .endsWith("exit 0");
+        assertThat(refunds("submit", "--yes", folder.resolve("export.result.csv")))
+                .contains("2 known, 1 left_out", "every line is paid");
+
+        byte[] workbook = new Workbook(
+                        Workbook.row(1, "PaymentIntent ID", "id"),
+                        Workbook.row(2, "pi_export_2", "ch_export_2"),
+                        Workbook.row(3, "pi_export_1", "ch_export_1"))
+                .bytes();
+        Path second = Files.write(folder.resolve("second.xlsx"), workbook);
+        Export lateShow = Export.forOccasion("late-show").amount(new Money(2_000, "EUR"));
+        assertThat(checkedResult(second, lateShow.providerPaymentIdColumn("stripe", "id")))
+                .allMatch(line -> line.contains(",skipped,succeeded,20.00,20.00,EUR,re_"));
+        assertThat(checkedResult(
+                        second,
+                        lateShow.providerPaymentIdColumn("stripe", "PaymentIntent ID")
+                                .amount(new Money(2_500, "EUR"))))
+                .allMatch(line -> line.contains(",occasion_refunded,"));
+
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_export_1")).containsExactly(2_000L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_export_2")).containsExactly(2_000L);
+    }
+
+    /** The two lines of the export's result after its check. The batch is then cancelled. */
+    private List<String> checkedResult(Path file, Export export) throws IOException {
+        BatchClient batches = client();
+        long id = done(batches.upload(file, export, Duration.ofMinutes(1))).id();
+        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
+        Path result = folder.resolve("checked.csv");
+        done(batches.downloadResult(id, result, Duration.ofMinutes(1)));
+        done(batches.cancel(id));
+        return Files.readAllLines(result).subList(1, 3);
+    }
+
+    private static BatchClient client() {
+        return new HttpRefundClient(
+                        URI.create(STACK.applicationUrl()),
+                        CALLER,
+                        STACK.caller().secret())
+                .batches();
     }
 
     @Test
@@ -123,11 +190,7 @@ class UploadedFilesIT {
 
     @Test
     void java_client_previews_pauses_and_cancels() throws IOException {
-        BatchClient batches = new HttpRefundClient(
-                        URI.create(STACK.applicationUrl()),
-                        CALLER,
-                        STACK.caller().secret())
-                .batches();
+        BatchClient batches = client();
         Duration timeout = Duration.ofMinutes(1);
         assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");
 

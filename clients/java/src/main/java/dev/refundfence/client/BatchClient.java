@@ -44,13 +44,22 @@ public final class BatchClient {
     public record Refused(String code, String detail) implements Result {}
 
     /**
-     * Streams the file to the service, which checks it in the background and pays nothing before {@link #start}. Uploading the same bytes
+     * Streams a file of refunds, as CSV or Excel, to the service, which checks it in the background and pays nothing before {@link #start}. Uploading the same bytes
      * again returns the existing batch, unless it was cancelled.
      *
      * @param timeout for the upload and for storing its lines, retries included
      * @throws IOException if the file cannot be read
      */
     public Result upload(Path file, Duration timeout) throws IOException {
+        return uploadWithQuery(file, "", timeout);
+    }
+
+    /** Like {@link #upload(Path, Duration)}, for an export with columns of its own. The same bytes, read in another way, are another batch. */
+    public Result upload(Path file, Export export, Duration timeout) throws IOException {
+        return uploadWithQuery(file, export.toQuery(), timeout);
+    }
+
+    private Result uploadWithQuery(Path file, String query, Duration timeout) throws IOException {
         byte[] sha256;
         try (var bytes = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
             bytes.transferTo(OutputStream.nullOutputStream());
@@ -59,7 +68,9 @@ public final class BatchClient {
         // Checks the credentials with a small request first. The HTTP client would miss a refusal that arrives while it
         // is still sending a large body.
         http.call("GET", BATCHES_PATH + "?limit=1", null, NO_BODY);
-        String path = BATCHES_PATH + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8);
+        String path =
+                BATCHES_PATH + "?name=" + URLEncoder.encode("" + file.getFileName(), StandardCharsets.UTF_8) + query;
+        // The service tells a workbook from CSV by its bytes.
         BodyPublisher body = BodyPublishers.ofFile(file);
         return toResult(http.call(
                 () -> http.signedRequest("POST", path, null, sha256, "text/csv", body),

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import dev.refundfence.benchmark.DayReport.Period;
 import dev.refundfence.client.Batch;
 import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.Export;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
@@ -149,7 +150,12 @@ final class DayRun {
     }
 
     private BatchClient.Result upload(Path export) throws IOException {
-        return batches.upload(export, Wait.TIMEOUT);
+        return batches.upload(
+                export,
+                Export.forOccasion("festival")
+                        .providerPaymentIdColumn("stripe", "id")
+                        .allThatIsLeft(),
+                Wait.TIMEOUT);
     }
 
     private Batch uploadAndAwaitPreview(Path export) throws Exception {

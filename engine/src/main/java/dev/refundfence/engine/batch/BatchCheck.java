@@ -262,13 +262,16 @@ final class BatchCheck {
             @Nullable Shown shown,
             BatchVerdictsRecord verdict) {
         List<Integer> firstLineOfEachVariant = variantStartLinesByKey.getOrDefault(line.getOperationKey(), List.of());
-        if (request == null) {
+        if (LineVerdict.LEFT_OUT.word().equals(line.getErrorCode())) {
+            verdict.setVerdict(LineVerdict.LEFT_OUT);
+            verdict.setMessage(line.getErrorMessage());
+        } else if (request == null) {
             CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.markRefused(
                     verdict,
                     LineResult.KEY_REPEATED,
-                    "operation_key: another line has this key with other values; give each refund its own key, or delete the wrong line");
+                    "operation_key: another line has this key with other values; give each refund its own key (in an export, name the column for tickets or items), or delete the wrong line");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(LineVerdict.DUPLICATE);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");
@@ -401,6 +404,15 @@ final class BatchCheck {
                     "payment_id: another batch is about to refund this payment; upload the line again when that batch has ended");
             return;
         }
+        if (payment.books != null
+                && OccasionKeys.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.OCCASION_REFUNDED,
+                    "operation_key: an export that was read by other columns has refunded this payment for this occasion;"
+                            + " if more is owed, name another occasion");
+            return;
+        }
         AcceptAnswer.Refused refused = intake.previewLineRefusal(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.markRefused(verdict, refused.code().word(), refused.message());
@@ -465,6 +477,8 @@ final class BatchCheck {
     private BatchReports.Total withBalanceAndSendingTime(BatchReports.Total total) {
         String provider = total.provider();
         return total.withProviderFacts(
-                providers.merchantBalance(provider, total.amount().currency()), providers.secondsPerRefund(provider));
+                providers.merchantBalance(provider, total.amount().currency()),
+                providers.secondsPerRefund(provider),
+                providers.payments().readsEachPayment(provider));
     }
 }

@@ -16,6 +16,9 @@ public sealed interface BatchLine {
 
     record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
 
+    /** A line of an export that asks for no refund, such as a failed attempt to pay. {@code message} says why. */
+    record LeftOut(long number, List<String> cells, String message) implements BatchLine {}
+
     /**
      * A line with a validation error. Only this line is refused, not its file.
      *

@@ -67,6 +67,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * @param repeatedLines how many of {@code lines} look repeated, and are paid only if the start confirms them
      * @param repeatedMinor their part of {@code amount}
      * @param repeatsInFile how many of {@code repeatedLines} have the payment and amount of an earlier line
+     * @param paymentsWereRead whether the check has asked the provider for each payment. If not, it knows only the refunds that we have heard of
      */
     public record Total(
             String provider,
@@ -77,10 +78,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             int payments,
             int repeatedLines,
             long repeatedMinor,
-            int repeatsInFile) {
+            int repeatsInFile,
+            boolean paymentsWereRead) {
 
         static Total none(String provider, String currency) {
-            return new Total(provider, 0, new Money(0, currency), null, 0, 0, 0, 0, 0);
+            return new Total(provider, 0, new Money(0, currency), null, 0, 0, 0, 0, 0, false);
         }
 
         Total plusLine(long minor, boolean isOfNewPayment, boolean looksRepeated, boolean repeatsEarlierLine) {
@@ -93,10 +95,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     payments + (isOfNewPayment ? 1 : 0),
                     repeatedLines + (looksRepeated ? 1 : 0),
                     repeatedMinor + (looksRepeated ? minor : 0),
-                    repeatsInFile + (repeatsEarlierLine ? 1 : 0));
+                    repeatsInFile + (repeatsEarlierLine ? 1 : 0),
+                    paymentsWereRead);
         }
 
-        Total withProviderFacts(@Nullable Long balance, double secondsPerRefund) {
+        Total withProviderFacts(@Nullable Long balance, double secondsPerRefund, boolean wereRead) {
             return new Total(
                     provider,
                     lines,
@@ -106,14 +109,25 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     payments,
                     repeatedLines,
                     repeatedMinor,
-                    repeatsInFile);
+                    repeatsInFile,
+                    wereRead);
         }
 
         /** What is paid if the lines that look repeated are not confirmed. */
         public Total withoutRepeats() {
             int left = lines - repeatedLines;
             var sum = new Money(amount.minor() - repeatedMinor, amount.currency());
-            return new Total(provider, left, sum, balanceMinor, seconds * left / Math.max(1, lines), payments, 0, 0, 0);
+            return new Total(
+                    provider,
+                    left,
+                    sum,
+                    balanceMinor,
+                    seconds * left / Math.max(1, lines),
+                    payments,
+                    0,
+                    0,
+                    0,
+                    paymentsWereRead);
         }
     }
 
@@ -378,7 +392,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             Map<String, RefundJobsRecord> latest = SuccessorKeys.followSuccessors(sql, batch.getCaller(), refunds);
             return lines.stream()
                     .map(line -> switch (line.verdict()) {
-                        case REFUSED, ALREADY_REFUNDED -> toLineResult(batch, line, null, null);
+                        case REFUSED, ALREADY_REFUNDED, LEFT_OUT -> toLineResult(batch, line, null, null);
                         case KNOWN, DUPLICATE ->
                             toLineResult(batch, line, latest.get(line.key()), latest.get(line.key()));
                         case READY, LOOKS_REPEATED ->

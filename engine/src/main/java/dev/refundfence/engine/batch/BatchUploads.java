@@ -13,6 +13,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ public record BatchUploads(Transactions transactions) {
      * the upload never becomes a batch, and can simply be repeated.
      *
      * @param lines 1 to {@link #MAX_LINES} lines of at most {@link #MAX_LINE_LENGTH} characters
-     * @param sha256 of the file's bytes, in lower-case hex
+     * @param sha256 of the file's bytes and, for an export, of how it was read; in lower-case hex
      */
     public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
         Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
@@ -122,6 +123,11 @@ public record BatchUploads(Transactions transactions) {
                 row.setOperationKey(request.key().value());
                 row.setRequest(BatchRows.toJson(request));
                 row.setFingerprint(fingerprint(request));
+            }
+            case BatchLine.LeftOut leftOut -> {
+                row.setErrorCode(LineVerdict.LEFT_OUT.word());
+                row.setErrorMessage(BatchRows.truncate(leftOut.message()));
+                row.setFingerprint("");
             }
             case BatchLine.Invalid faulty -> {
                 row.setOperationKey(faulty.key() == null ? null : faulty.key().value());

@@ -42,6 +42,9 @@ public record LineResult(
     /** The code of a line whose key already names a refund of another payment or amount. */
     public static final String KEY_CONFLICT = "operation_key_conflict";
 
+    /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */
+    public static final String OCCASION_REFUNDED = "occasion_refunded";
+
     /** The code of a line that was set aside, because its payment's money has changed since the check. Its key is unused. */
     public static final String PAYMENT_CHANGED = "payment_changed";
 
@@ -67,7 +70,7 @@ public record LineResult(
         CANCELLED,
         /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
-        /** The line repeats an existing refund or an earlier line. {@link LineResult#state} says whether that refund is paid. */
+        /** The line is left out, or repeats an existing refund or an earlier line. {@link LineResult#state} says whether that refund is paid. */
         SKIPPED;
 
         /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */

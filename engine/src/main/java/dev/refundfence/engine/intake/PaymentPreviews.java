@@ -71,6 +71,11 @@ public final class PaymentPreviews {
         this.requests = requests;
     }
 
+    /** Whether this provider is asked about every payment. Adyen, for example, has no request that shows one. */
+    public boolean readsEachPayment(String provider) {
+        return registrations.canLookUp(provider);
+    }
+
     /**
      * Asks for these payments in their order, many at once, as fast as the rate limit allows. Starts no first request after
      * {@code startWithin}, so the result may lack the last payments, or all.
@@ -94,7 +99,7 @@ public final class PaymentPreviews {
         var inFlight = new Semaphore(MAX_REQUESTS_IN_FLIGHT);
         Map<ProviderRef, CompletableFuture<Shown>> started = new LinkedHashMap<>();
         for (ProviderRef ref : payments) {
-            if (!registrations.canLookUp(ref.provider())) {
+            if (!readsEachPayment(ref.provider())) {
                 started.put(ref, CompletableFuture.completedFuture(Shown.NOTHING));
                 continue;
             }

@@ -20,6 +20,8 @@ public enum LineVerdict implements LowerCaseEnum {
     DUPLICATE,
     /** The whole payment has gone back to the customer already, for example in the provider's dashboard, so this line is skipped. */
     ALREADY_REFUNDED,
+    /** The line's status in the export is not one to refund, such as that of a failed attempt to pay. Nothing is owed for it. */
+    LEFT_OUT,
     /** The line will not be paid. Its message says how to fix it. */
     REFUSED;
 

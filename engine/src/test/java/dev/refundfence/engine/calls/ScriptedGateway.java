@@ -61,6 +61,12 @@ public final class ScriptedGateway implements ProviderGateway {
         contract = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
     }
 
+    /** Only its contract says so. */
+    public ScriptedGateway readingPayments() {
+        contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
+        return this;
+    }
+
     public Providers alone() {
         return new Providers(Map.of(StoreFixture.LEDGER, this));
     }

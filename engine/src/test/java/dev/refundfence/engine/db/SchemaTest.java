@@ -194,6 +194,7 @@ class SchemaTest {
             old.asOwner("""
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
+            old.asOwner("DROP TABLE waiting_files");
             old.asOwner("""
                     INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, totals, needs_approval,
                         digest, created_at, changed_by, changed_at)

@@ -9,7 +9,7 @@ import java.security.DigestInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request body of {@code text/csv} that is too large for memory. The signature of its request is verified before a byte is read, and
+ * A request body of {@code text/csv}, or an Excel workbook, that is too large for memory. The signature of its request is verified before a byte is read, and
  * the body's digest when the last byte has been read. Not thread-safe.
  */
 public final class CsvBody {

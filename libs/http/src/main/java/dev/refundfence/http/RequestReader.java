@@ -10,6 +10,9 @@ import org.springframework.http.MediaType;
 /** Reads the body of a request. Every method throws a {@link ProblemException} for a refused one. Thread-safe. */
 public final class RequestReader {
 
+    /** The media type of an Excel workbook (.xlsx). */
+    public static final String EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
     /** The size limit of a JSON body, far above any legitimate one. */
     public static final int MAX_BODY_BYTES = 64 * 1024;
 
@@ -57,6 +60,19 @@ public final class RequestReader {
             throw new ProblemException(
                     RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send the file itself, with Content-Type: text/csv");
         }
+    }
+
+    public static void requireCsvOrExcel(HttpServletRequest request) {
+        if (!isCsv(request.getContentType()) && !isExcel(request.getContentType())) {
+            throw new ProblemException(
+                    RequestProblem.MEDIA_TYPE_UNSUPPORTED,
+                    "send the file itself, with Content-Type: text/csv or " + EXCEL);
+        }
+    }
+
+    /** Whether a Content-Type header is {@link #EXCEL}; false for null. */
+    public static boolean isExcel(@Nullable String contentType) {
+        return EXCEL.equalsIgnoreCase(contentType);
     }
 
     /** Whether a Content-Type header is text/csv; false for null. */

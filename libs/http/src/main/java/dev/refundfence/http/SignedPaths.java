@@ -78,7 +78,7 @@ public final class SignedPaths implements WebMvcConfigurer, HandlerInterceptor, 
                 .orElse(null);
         byte[] body = null;
         if (bodyType == CsvBody.class) {
-            RequestReader.requireCsv(request);
+            RequestReader.requireCsvOrExcel(request);
         } else {
             body = bodyType == null
                     ? RequestReader.readBytes(request, RequestReader.MAX_BODY_BYTES)

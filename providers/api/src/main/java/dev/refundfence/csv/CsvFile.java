@@ -4,11 +4,13 @@ import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -21,28 +23,40 @@ public final class CsvFile implements Closeable {
     private final char delimiter;
     private final CSVParser parser;
     private final Iterator<CSVRecord> records;
+    private final List<String> headerAsWritten;
     private List<String> header;
     private boolean hasReadFailed;
     private boolean allowsUndecodable;
+    private boolean allowsUnnamedColumns;
 
     /** Reads the header. Open {@code text} with {@link TextFiles#open}. Throws {@link IllegalArgumentException} if there is no header. */
     public CsvFile(BufferedReader text) throws IOException {
-        // No column name contains a comma, a semicolon or a tab, so the first of these in the file is the delimiter.
-        delimiter = (char) TextFiles.preview(text)
-                .chars()
-                .filter(c -> ",;\t".indexOf(c) >= 0)
-                .findFirst()
-                .orElse(',');
+        delimiter = delimiterOf(TextFiles.preview(text));
         reader = new BoundedReader(text);
         parser = CSVParser.parse(
                 reader, CSVFormat.RFC4180.builder().setDelimiter(delimiter).get());
         records = parser.iterator();
         try {
-            header = readHeader();
+            headerAsWritten = readHeader();
         } catch (IOException invalid) {
             text.close();
             throw new IllegalArgumentException("the header cannot be read: " + invalid.getMessage(), invalid);
         }
+        header = normalizeNames(headerAsWritten);
+    }
+
+    // The most frequent candidate in the first line that has any, outside quotes. A column may be named "Amount,
+    // gross".
+    private static char delimiterOf(String start) {
+        return start.replaceAll("\"[^\"]*\"", "")
+                .lines()
+                .flatMap(line -> Stream.of('\t', ';', ',')
+                        .filter(candidate -> line.indexOf(candidate) >= 0)
+                        .max(Comparator.comparingLong(candidate ->
+                                line.chars().filter(c -> c == candidate).count()))
+                        .stream())
+                .findFirst()
+                .orElse(',');
     }
 
     private List<String> readHeader() throws IOException {
@@ -53,7 +67,17 @@ public final class CsvFile implements Closeable {
         if (names.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new IOException(TextFiles.WRONG_ENCODING);
         }
-        return normalizeNames(names);
+        return names.stream().map(CsvFile::withSingleBlanks).toList();
+    }
+
+    /** Lets a column without a name have values, which {@link CsvRow#cell} reads. */
+    public void allowUnnamedColumns() {
+        allowsUnnamedColumns = true;
+    }
+
+    /** The cells of the first row in their own case, with single blanks. They may be empty or repeated. */
+    public List<String> headerAsWritten() {
+        return headerAsWritten;
     }
 
     /** Stops treating text in a wrong encoding as an error. For a file whose free-text columns are not read. */
@@ -68,8 +92,12 @@ public final class CsvFile implements Closeable {
 
     private static List<String> normalizeNames(List<String> names) {
         return names.stream()
-                .map(name -> name.replaceAll("\\h+", " ").strip().toLowerCase(Locale.ROOT))
+                .map(name -> withSingleBlanks(name).toLowerCase(Locale.ROOT))
                 .toList();
+    }
+
+    private static String withSingleBlanks(String name) {
+        return name.replaceAll("\\h+", " ").strip();
     }
 
     /** The column names in lower case, with single blanks. Unnamed columns, which spreadsheets add, are omitted and must be empty. */
@@ -98,13 +126,11 @@ public final class CsvFile implements Closeable {
     }
 
     /**
-     * Detects a cut-off file: returns the last column's name if the file ends without a line break or a closing quote,
-     * and else an empty string. Call it after {@link #next} has returned null, with the last row.
+     * Whether the file ends in this row without a line break or a closing quote, and so may be cut off. Call it after {@link #next} has
+     * returned null, with the last row.
      */
-    public String unfinishedColumn(CsvRow last) {
-        boolean isUnfinished =
-                parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
-        return isUnfinished ? header.getLast() : "";
+    public boolean isUnfinished(CsvRow last) {
+        return parser.getRecordNumber() == last.number() && "\r\n\"".indexOf(reader.lastCharacter()) < 0;
     }
 
     private List<String> nextCells() throws IOException {
@@ -137,7 +163,9 @@ public final class CsvFile implements Closeable {
                             : "; a field that contains the delimiter needs quotes around it");
         }
         for (int i = 0; i < cells.size(); i++) {
-            if (header.get(i).isEmpty() && !cells.get(i).isBlank()) {
+            if (!allowsUnnamedColumns
+                    && header.get(i).isEmpty()
+                    && !cells.get(i).isBlank()) {
                 return "column " + (i + 1) + " has a value but no name in the header; name it or remove it";
             }
         }

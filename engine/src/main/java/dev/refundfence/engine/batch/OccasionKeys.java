@@ -1,0 +1,93 @@
+package dev.refundfence.engine.batch;
+
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives operation keys from the name of an occasion. For example, Ann calls the occasion "Festival 2026", and her export names the payment
+ * ch_1. That line's key is {@code festival2026-OCCASION:PAYMENT}, with a hash in place of each word in capitals. If a payment has a line
+ * for each item, such as a ticket, {@code :ITEM} follows.
+ *
+ * <p>A key depends on nothing else: not on the amount, the line's position or the other lines. So a second export gives the same keys.
+ * <b>Never change the derivation</b>, or an export that was paid before an upgrade gets new keys after it. Immutable.
+ */
+public final class OccasionKeys {
+    private static final int MAX_READABLE_LENGTH = 40;
+    private static final Pattern DERIVED_KEY =
+            Pattern.compile("(?<occasion>[a-z0-9-]+-[0-9a-f]{12}):[0-9a-f]{24}(?<item>:[0-9a-f]{16})?");
+
+    private final String prefix;
+
+    /**
+     * Only the name's letters and digits count, without their case, so "Festival 2026" and "festival-2026" are one occasion. A break between
+     * two digits counts too, so "Show 1.12" and "Show 11.2" are two.
+     *
+     * @throws IllegalArgumentException if the name has no letter or digit
+     */
+    public OccasionKeys(String occasion) {
+        String name = Normalizer.normalize(occasion, Normalizer.Form.NFKC)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "-")
+                .replaceAll("(?<!\\d)-|-(?!\\d)", "");
+        if (name.isEmpty()) {
+            throw new IllegalArgumentException("the name of an occasion needs a letter or a digit");
+        }
+        String readable = name.replaceAll("[^a-z0-9-]", "");
+        prefix = (readable.isEmpty()
+                        ? "occasion"
+                        : readable.substring(0, Math.min(readable.length(), MAX_READABLE_LENGTH)))
+                + "-" + hash(name, 12);
+    }
+
+    /** What every key of this occasion begins with. */
+    public String prefix() {
+        return prefix;
+    }
+
+    /**
+     * @param provider empty if {@code paymentId} is the caller's id
+     * @param item tells apart the lines of one payment; null if the occasion refunds each payment once. Its case and its leading zeros do not
+     *     count, because a spreadsheet turns 007 into 7
+     */
+    public OperationKey keyOf(String provider, String paymentId, @Nullable String item) {
+        String key = prefix + ":" + hash(provider + "\n" + paymentId, 24);
+        return new OperationKey(
+                item == null
+                        ? key
+                        : key + ":" + hash(item.toLowerCase(Locale.ROOT).replaceFirst("^0+", ""), 16));
+    }
+
+    /**
+     * Whether another derived key has refunded this payment for the same occasion and item, or is about to. For example, one export names a
+     * payment by its charge ch_1, and the next by its payment intent pi_1. The keys differ, and only the check learns that the payment is
+     * the same. A key without an item stands for all items. False if {@code key} is not derived.
+     */
+    static boolean isRefundedUnderOtherKey(OperationKey key, PaymentBooks books) {
+        return books.refunds().stream()
+                .filter(refund -> refund.isReportedToCallerAsPaid()
+                        || refund.paidAnotherWay()
+                        || !refund.state().isClosed())
+                .anyMatch(refund -> haveSameOccasionAndItem(key.value(), refund.operationKey()));
+    }
+
+    private static boolean haveSameOccasionAndItem(String oneKey, String otherKey) {
+        Matcher one = DERIVED_KEY.matcher(oneKey);
+        Matcher other = DERIVED_KEY.matcher(otherKey);
+        // A key may have got a suffix, to ask again for a refund that has ended unpaid.
+        if (!one.lookingAt() || !other.lookingAt() || !one.group("occasion").equals(other.group("occasion"))) {
+            return false;
+        }
+        String item = one.group("item");
+        return item == null || other.group("item") == null || item.equals(other.group("item"));
+    }
+
+    private static String hash(String text, int hexDigits) {
+        return Sha256.hex(text).substring(0, hexDigits);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.refundfence.app.batch;
+
+import dev.refundfence.app.upload.UploadedFile;
+import dev.refundfence.http.ProblemException;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.CellType;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
+import org.dhatim.fastexcel.reader.Row;
+import org.dhatim.fastexcel.reader.Sheet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns an Excel workbook (.xlsx) into CSV with the same line numbers. It refuses a workbook in which a person may have seen something else
+ * than we would pay: one with a formula, a hidden row or a second sheet with content.
+ */
+final class ExcelFile {
+    // A spreadsheet keeps this many digits of a number. Any further ones in the file are noise of binary fractions.
+    private static final MathContext SPREADSHEET_DIGITS = new MathContext(15);
+    private static final int MAX_NUMBER_LENGTH = 64;
+    private static final int MAX_ROW = 1 << 20;
+    private static final Pattern LITERALS_OF_FORMAT = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
+    private static final Pattern DATE_LETTER = Pattern.compile("(?i)[dmyhs]");
+    // The library keeps a workbook's shared texts in memory, so an instance reads one workbook at a time.
+    private static final ReentrantLock ONE_AT_A_TIME = new ReentrantLock(true);
+
+    private final Writer csv;
+    private final Map<String, Boolean> isDateByFormat = new HashMap<>();
+    private int lastLine;
+    private int width;
+
+    private ExcelFile(Writer csv) {
+        this.csv = csv;
+    }
+
+    /** Throws a {@link RefusedFileException} if the workbook is damaged, too large or unclear. Thread-safe. */
+    static void convertToCsv(UploadedFile upload, OutputStream into) throws IOException {
+        var excel = new ExcelFile(new BufferedWriter(new OutputStreamWriter(into, StandardCharsets.UTF_8)));
+        // Given a stream, the library would load all of it into memory.
+        Path file = Files.createTempFile("refunds-upload-", ".xlsx");
+        ONE_AT_A_TIME.lock();
+        try {
+            try (OutputStream copy = Files.newOutputStream(file)) {
+                upload.open().transferTo(copy);
+            }
+            excel.convert(file);
+            excel.csv.flush();
+        } finally {
+            ONE_AT_A_TIME.unlock();
+            Files.delete(file);
+        }
+    }
+
+    private void convert(Path file) {
+        try {
+            boolean hasFormats = WorkbookLimits.check(file).hasFormats();
+            try (var workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(hasFormats, false))) {
+                for (Sheet sheet : workbook.getSheets().toList()) {
+                    convert(sheet);
+                }
+            }
+        } catch (RefusedFileException | ProblemException refused) {
+            throw refused;
+        } catch (IOException | RuntimeException damaged) {
+            // The library throws many kinds of exceptions for a damaged file. Their messages may quote a cell.
+            throw new RefusedFileException(
+                    BatchProblem.FILE_UNREADABLE,
+                    lastLine + 1L,
+                    "the file is damaged, or is a zip file but no Excel workbook ("
+                            + damaged.getClass().getSimpleName() + "); save it as .xlsx or as CSV UTF-8");
+        }
+    }
+
+    private void convert(Sheet sheet) throws IOException {
+        boolean followsSheetWithContent = lastLine > 0;
+        try (Stream<Row> stream = sheet.openStream()) {
+            for (Iterator<Row> rows = stream.iterator(); rows.hasNext(); ) {
+                Row row = rows.next();
+                List<String> cells = cellsOf(row);
+                if (cells.isEmpty()) {
+                    continue;
+                }
+                if (followsSheetWithContent) {
+                    throw unclear(row, "a second sheet has content; save only the sheet with the refunds");
+                }
+                // A person who has filtered the sheet believes that the other rows are not refunded.
+                if (row.isHidden()) {
+                    throw unclear(row, "the row is hidden, perhaps by a filter; delete the hidden rows, or show them");
+                }
+                write(row, cells);
+            }
+        }
+    }
+
+    private void write(Row row, List<String> cells) throws IOException {
+        width = lastLine == 0 ? cells.size() : width;
+        if (cells.size() > width) {
+            throw unclear(
+                    row,
+                    "the first row must name every column; name this row's last column, or delete a title above the names");
+        }
+        // Some programs do not number their rows.
+        int line = Math.clamp(row.getRowNum(), lastLine + 1, Math.max(lastLine + 1, MAX_ROW));
+        csv.write("\n".repeat(line - lastLine - 1));
+        csv.write(cells.stream()
+                .map(cell -> '"' + cell.replace("\"", "\"\"") + '"')
+                .collect(Collectors.joining(",", "", ",".repeat(width - cells.size()) + "\n")));
+        lastLine = line;
+    }
+
+    /** Up to the last cell that is not empty. */
+    private List<String> cellsOf(Row row) {
+        List<String> cells = new ArrayList<>();
+        long length = 0;
+        for (Cell cell : row) {
+            if (cell != null && cell.getType() == CellType.FORMULA && cell.getFormula() != null) {
+                throw unclear(
+                        row,
+                        "cell " + cell.getAddress() + " is a formula, whose saved value may be out of date;"
+                                + " replace the formulas with their values, or save the sheet as CSV UTF-8");
+            }
+            cells.add(textOf(cell));
+            // Many cells can refer to one long shared text.
+            length += cells.getLast().length();
+            if (length > WorkbookLimits.MAX_ROW_BYTES) {
+                throw unclear(row, "the row is too long");
+            }
+        }
+        while (!cells.isEmpty() && cells.getLast().isBlank()) {
+            cells.removeLast();
+        }
+        return cells;
+    }
+
+    private String textOf(@Nullable Cell cell) {
+        if (cell == null || cell.getType() != CellType.NUMBER) {
+            return cell == null ? "" : cell.getText();
+        }
+        if (cell.getRawValue().length() > MAX_NUMBER_LENGTH) {
+            throw new NumberFormatException("no spreadsheet writes such a number");
+        }
+        // Excel takes the amount 12.05 for the 12th of May in some languages, and stores that as 46154.
+        if (isDate(cell)) {
+            LocalDateTime time = cell.asDate();
+            return time.toLocalDate() + " " + time.toLocalTime();
+        }
+        BigDecimal number = cell.asNumber().round(SPREADSHEET_DIGITS).stripTrailingZeros();
+        long wholeDigits = (long) number.precision() - number.scale();
+        if (Math.abs(wholeDigits) <= SPREADSHEET_DIGITS.getPrecision()) {
+            return number.toPlainString();
+        }
+        // Digits are lost, and the parser refuses this notation as an id and as an amount.
+        return number.scaleByPowerOfTen((int) (1 - wholeDigits)).toPlainString() + "E%+d".formatted(wholeDigits - 1);
+    }
+
+    private boolean isDate(Cell cell) {
+        String format = cell.getDataFormatString();
+        if (format != null) {
+            return isDateByFormat.computeIfAbsent(
+                    format,
+                    any -> DATE_LETTER
+                            .matcher(LITERALS_OF_FORMAT.matcher(format).replaceAll(""))
+                            .find());
+        }
+        // ECMA-376, part 1, 18.8.30: the built-in formats for dates in East Asian languages, which the library does not
+        // spell out.
+        Integer id = cell.getDataFormatId();
+        return id != null && ((id >= 27 && id <= 36) || (id >= 50 && id <= 58));
+    }
+
+    private static RefusedFileException unclear(Row row, String fix) {
+        return new RefusedFileException(BatchProblem.WORKBOOK_UNCLEAR, row.getRowNum(), fix);
+    }
+}

@@ -1,0 +1,289 @@
+package dev.refundfence.app.batch;
+
+import static dev.refundfence.app.batch.ExportColumns.NONE;
+
+import dev.refundfence.app.text.AmountParser;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Truncate;
+import dev.refundfence.csv.CsvRow;
+import dev.refundfence.engine.batch.OccasionKeys;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Translates the rows of an export into lines of our own format, so that one parser judges both. For example, with one amount for all,
+ * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The export's own cells follow, in columns such as {@code
+ * export.Status}. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
+ */
+final class MappedExport {
+    /** Begins the name of each of the export's own columns. */
+    static final String COLUMN_PREFIX = "export.";
+
+    private static final int MAX_OCCASION_LENGTH = 100;
+    private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
+    private static final Pattern COMMAS_THEN_POINT = Pattern.compile("[1-9]\\d{0,2}(,\\d{3})+\\.\\d{2}");
+    private static final Pattern POINTS_THEN_COMMA = Pattern.compile("[1-9]\\d{0,2}(\\.\\d{3})+,\\d{2}");
+
+    private final ExportColumns columns;
+    private final String occasion;
+    private final OccasionKeys keys;
+    private final String provider;
+    private final String amount;
+    private final String currency;
+    private final String reason;
+    private final int providerPaymentIdColumn;
+    private final int paymentIdColumn;
+    private final int amountColumn;
+    private final int currencyColumn;
+    private final int capturedColumn;
+    private final int itemColumn;
+    private final int statusColumn;
+    // Empty for the default.
+    private final SortedSet<String> statuses = new TreeSet<>();
+    private final Map<String, Function<CsvRow, String>> cellByOwnColumn = new LinkedHashMap<>();
+
+    /** Throws a {@link RefusedFileException} if the mapping is incomplete, or does not fit the file. */
+    MappedExport(ExportColumns columns, ExportMapping mapping, Providers providers) {
+        this.columns = columns;
+        require(
+                columns.positionOf("operation_key") == NONE,
+                "this file has the column operation_key, so upload it without saying which column is which");
+        occasion = text(mapping.occasion());
+        require(
+                occasion.length() <= MAX_OCCASION_LENGTH
+                        && occasion.codePoints().anyMatch(Character::isLetterOrDigit),
+                "name the occasion (occasion), with a letter or a digit and at most " + MAX_OCCASION_LENGTH
+                        + " characters");
+        keys = new OccasionKeys(occasion);
+        provider = text(mapping.provider()).toLowerCase(Locale.ROOT);
+        amount = text(mapping.amount()).toLowerCase(Locale.ROOT);
+        currency = text(mapping.currency()).toUpperCase(Locale.ROOT);
+        reason = text(mapping.reason());
+        providerPaymentIdColumn = find(mapping.providerPaymentIdColumn());
+        paymentIdColumn = find(mapping.paymentIdColumn());
+        amountColumn = find(mapping.amountColumn());
+        currencyColumn = find(mapping.currencyColumn());
+        capturedColumn = find(mapping.capturedColumn());
+        itemColumn = find(mapping.itemColumn());
+        statusColumn = find(Objects.requireNonNullElse(mapping.statusColumn(), columns.usualStatusColumn()));
+        if (!text(mapping.statuses()).isEmpty()) {
+            require(statusColumn != NONE, "say which column has the status (status_column)");
+            Stream.of(text(mapping.statuses()).split(","))
+                    .map(ExportColumns::statusWord)
+                    .forEach(statuses::add);
+        }
+        requirePayment(providers);
+        requireAmount();
+        require(
+                reason.length() <= RefundRequestValidator.MAX_REASON_LENGTH,
+                "the reason may have " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
+        chooseOwnColumns();
+    }
+
+    private int find(@Nullable String name) {
+        if (text(name).isEmpty()) {
+            return NONE;
+        }
+        int position = columns.positionOf(text(name));
+        require(
+                position != NONE,
+                Truncate.text(
+                        "the file has no column '" + name + "'. Its columns are " + String.join(", ", columns.names()),
+                        1_000));
+        return position;
+    }
+
+    private void requirePayment(Providers providers) {
+        if (provider.isEmpty()) {
+            require(
+                    paymentIdColumn != NONE && providerPaymentIdColumn == NONE && capturedColumn == NONE,
+                    "name the provider (provider) and the column with its ids (provider_payment_id_column). For"
+                            + " registered payments, name only the column with your own ids (payment_id_column)");
+        } else {
+            ProviderGateway gateway = providers.find(provider);
+            require(gateway != null, "the provider must be one of " + new TreeSet<>(providers.names()));
+            require(
+                    providerPaymentIdColumn != NONE,
+                    "say which column has the provider's id of the payment (provider_payment_id_column)");
+            require(
+                    capturedColumn != NONE
+                            || Objects.requireNonNull(gateway)
+                                    .contract()
+                                    .capabilities()
+                                    .readsPayment(),
+                    "say which column has what the customer paid (captured_column), because " + provider
+                            + " cannot be asked");
+        }
+        // Otherwise the first customer of a bare list of ids would be taken for its header, and never be refunded.
+        require(
+                !LOOKS_LIKE_AN_ID.matcher(columns.names().get(idColumn())).matches(),
+                "the first row looks like a payment; put a row with the columns' names above it");
+    }
+
+    private void requireAmount() {
+        require(
+                amount.isEmpty() != (amountColumn == NONE),
+                "give either one amount for every line (amount, which may be all), or its column (amount_column)");
+        require(currency.isEmpty() || Money.isCurrency(currency), "the currency must be a code such as EUR");
+        if (amount.equals("all")) {
+            require(
+                    itemColumn == NONE,
+                    "all that is left can be refunded only once, so name no column for tickets or items (item_column)");
+        } else if (!amount.isEmpty()) {
+            require(!currency.isEmpty(), "say which currency the amount has (currency)");
+            require(
+                    AmountParser.parse(amount, currency) != null,
+                    "the amount must be all, or a number above zero without a separator for thousands");
+        }
+        require(
+                (amountColumn == NONE && capturedColumn == NONE) || !currency.isEmpty() || currencyColumn != NONE,
+                "give the currency (currency), or its column (currency_column)");
+    }
+
+    private void chooseOwnColumns() {
+        // A row without a key is never paid, not even if the result file is uploaded.
+        cellByOwnColumn.put(
+                "operation_key",
+                row -> whyLeftOut(row) == null && errorOf(row) == null
+                        ? keys.keyOf(provider, row.cell(idColumn()), itemColumn == NONE ? null : row.cell(itemColumn))
+                                .value()
+                        : "");
+        if (paymentIdColumn != NONE) {
+            cellByOwnColumn.put("payment_id", row -> row.cell(paymentIdColumn));
+        }
+        if (!provider.isEmpty()) {
+            cellByOwnColumn.put("provider", row -> provider);
+            cellByOwnColumn.put("provider_payment_id", row -> row.cell(providerPaymentIdColumn));
+        }
+        if (capturedColumn != NONE) {
+            cellByOwnColumn.put("captured", row -> plainAmount(row, capturedColumn));
+        }
+        cellByOwnColumn.put("amount", row -> amountColumn == NONE ? amount : plainAmount(row, amountColumn));
+        cellByOwnColumn.put("currency", this::currencyOf);
+        if (!reason.isEmpty()) {
+            cellByOwnColumn.put("reason", row -> reason);
+        }
+        cellByOwnColumn.put("metadata.occasion", row -> occasion);
+    }
+
+    /** The column that the keys are derived from. */
+    private int idColumn() {
+        return provider.isEmpty() ? paymentIdColumn : providerPaymentIdColumn;
+    }
+
+    /** Equal for two mappings of one file that give the same refunds, however they spell the occasion and the columns. */
+    String identity() {
+        return List.of(
+                        keys.prefix(),
+                        provider,
+                        amount,
+                        currency,
+                        providerPaymentIdColumn,
+                        paymentIdColumn,
+                        amountColumn,
+                        currencyColumn,
+                        capturedColumn,
+                        itemColumn,
+                        statusColumn,
+                        statuses,
+                        reason)
+                .toString();
+    }
+
+    List<String> header() {
+        return Stream.concat(
+                        cellByOwnColumn.keySet().stream(),
+                        columns.names().stream().map(name -> COLUMN_PREFIX + name))
+                .toList();
+    }
+
+    /** The row's cells under {@link #header}. */
+    List<String> translate(CsvRow row) {
+        List<String> cells = new ArrayList<>();
+        cellByOwnColumn.values().forEach(cell -> cells.add(cell.apply(row)));
+        for (int i = 0; i < columns.names().size(); i++) {
+            cells.add(row.cell(i));
+        }
+        return cells;
+    }
+
+    /** Null if the row is to be refunded. */
+    @Nullable
+    String whyLeftOut(CsvRow row) {
+        if (statusColumn == NONE) {
+            return null;
+        }
+        String status = ExportColumns.statusWord(row.cell(statusColumn));
+        boolean isWanted = statuses.isEmpty() ? !ExportColumns.meansUnpaid(status) : statuses.contains(status);
+        return isWanted ? null : columns.names().get(statusColumn) + ": " + status;
+    }
+
+    /** Why the row can have no key; null if it can. Its other values are judged after the translation. */
+    @Nullable
+    InvalidValueException errorOf(CsvRow row) {
+        for (int column : new int[] {idColumn(), itemColumn}) {
+            if (column != NONE && row.cell(column).isEmpty()) {
+                return new InvalidValueException(
+                        column == itemColumn ? LineError.KEY_INVALID : LineError.PAYMENT_INVALID,
+                        columns.names().get(column) + ": the cell is empty; fill it in, and upload the export again");
+            }
+            if (column != NONE && RoundedIds.isScientific(row.cell(column))) {
+                return RoundedIds.errorOf(columns.names().get(column));
+            }
+        }
+        return currency.isEmpty() || currency.equals(currencyOf(row))
+                ? null
+                : new InvalidValueException(
+                        LineError.CURRENCY_INVALID,
+                        columns.names().get(currencyColumn) + ": the line's currency is not " + currency
+                                + "; upload the export again for that currency");
+    }
+
+    /** Whether it would go unnoticed if this row's last cell were cut short, and change what is paid. */
+    boolean dependsOnLastCell() {
+        return List.of(providerPaymentIdColumn, paymentIdColumn, amountColumn, capturedColumn, itemColumn, statusColumn)
+                .contains(columns.names().size() - 1);
+    }
+
+    private String currencyOf(CsvRow row) {
+        return currencyColumn == NONE ? currency : row.cell(currencyColumn).toUpperCase(Locale.ROOT);
+    }
+
+    /**
+     * Removes what exports add, where that needs no guess: 1,200.00 and 1.200,00 become 1200.00 and 1200,00, and 4500.00 JPY becomes 4500.
+     * 1,200 and 1.200 stay as they are, for the parser to refuse.
+     */
+    private String plainAmount(CsvRow row, int column) {
+        String cell = row.cell(column);
+        if (COMMAS_THEN_POINT.matcher(cell).matches()) {
+            cell = cell.replace(",", "");
+        } else if (POINTS_THEN_COMMA.matcher(cell).matches()) {
+            cell = cell.replace(".", "");
+        }
+        String code = currencyOf(row);
+        return Money.isCurrency(code) && Money.decimals(code) == 0 ? cell.replaceFirst("^(\\d+)[.,]00$", "$1") : cell;
+    }
+
+    private static String text(@Nullable String value) {
+        return value == null ? "" : value.strip();
+    }
+
+    private static void require(boolean condition, String fix) {
+        if (!condition) {
+            throw new RefusedFileException(BatchProblem.MAPPING_INVALID, fix);
+        }
+    }
+}

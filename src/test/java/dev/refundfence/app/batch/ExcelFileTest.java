@@ -1,0 +1,137 @@
+package dev.refundfence.app.batch;
+
+import static dev.refundfence.app.batch.Workbook.number;
+import static dev.refundfence.app.batch.Workbook.row;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.refundfence.engine.batch.BatchLine;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A workbook pays what a person sees in it, or nothing. */
+class ExcelFileTest {
+    private static final String MAPPING =
+            "occasion=x&provider=stripe&provider_payment_id_column=id&amount_column=Amount&currency=EUR";
+    private static final String HEADER = row(1, "id", "Amount", "Name");
+    private static final String GOOD = row(2, "ch_1", number("45"));
+    private static final String TOO_LARGE = "the workbook unpacks to more than we read";
+
+    @Test
+    void lines_keep_the_numbers_that_the_spreadsheet_shows() throws IOException {
+        byte[] file = new Workbook(
+                        HEADER,
+                        row(2, "<c t=\"s\"><v>0</v></c>", "<c s=\"2\"><v>12.5</v></c>", "Ann \"A\", and\nBob"),
+                        row(4, "<c/>"),
+                        row(7, "ch_2", "7,50"))
+                .with("xl/media/logo.png", "\0".repeat(1 << 20))
+                .bytes();
+
+        assertThat(Exports.describe(file, MAPPING)).containsExactly("ch_shared 12.50 EUR", "ch_2 7.50 EUR");
+        assertThat(Exports.parse(file, MAPPING)).extracting(BatchLine::number).containsExactly(2L, 7L);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            851546123456789      | 19.989999999999998 | 851546123456789 19.99 EUR
+            1                    | 4.5E1              | 1 45.00 EUR
+            8515461234567893     | 45                 | id_damaged
+            8.51546123456789E+15 | 45                 | id_damaged
+            1                    | 45.000000001       | amount_unreadable
+            1                    | 45.005             | amount_unreadable
+            1                    | 1E+999999999       | amount_unreadable
+            """)
+    void a_number_counts_with_the_fifteen_digits_that_a_spreadsheet_keeps(String id, String amount, String line)
+            throws IOException {
+        byte[] file = new Workbook(HEADER, row(2, number(id), number(amount))).bytes();
+
+        assertThat(Exports.describe(file, MAPPING)).containsExactly(line);
+    }
+
+    @Test
+    void an_amount_that_became_a_date_is_not_paid_as_its_number_of_days() throws IOException {
+        byte[] file = new Workbook(HEADER, row(2, "ch_1", "<c s=\"1\"><v>46154</v></c>")).bytes();
+
+        assertThat(Exports.describe(file, MAPPING)).containsExactly("amount_unreadable");
+    }
+
+    @Test
+    void a_formula_a_hidden_row_and_a_second_sheet_are_refused() throws IOException {
+        assertThat(refusal(new Workbook(HEADER, GOOD, row(3, "ch_2", "<c r=\"B3\"><f>B2*2</f><v>90</v></c>"))))
+                .startsWith("workbook_unclear line 3: cell B3 is a formula");
+        assertThat(refusal(new Workbook(HEADER, GOOD.replace("<row", "<row hidden=\"1\""))))
+                .startsWith("workbook_unclear line 2: the row is hidden");
+        assertThat(refusal(new Workbook(HEADER, GOOD).with(Workbook.SECOND_SHEET, Workbook.sheet(HEADER))))
+                .startsWith("workbook_unclear line 1: a second sheet");
+        assertThat(refusal(new Workbook(row(1, "Orders of May"), GOOD))).contains("line 2", "delete a title");
+    }
+
+    @Test
+    void a_file_of_another_kind_or_a_damaged_one_says_how_to_save_it() throws IOException {
+        byte[] good = new Workbook(HEADER, GOOD).bytes();
+        // The checksum follows 16 bytes after the start of a part's entry in the directory.
+        byte[] wrongChecksum = good.clone();
+        wrongChecksum[new String(good, ISO_8859_1).lastIndexOf("PK\1\2") + 16] ^= 1;
+
+        assertThat(refusal(HexFormat.of().parseHex("d0cf11e0a1b11ae1")))
+                .contains("old Excel file", "save the table as");
+        assertThat(refusal("<html><table>".getBytes(UTF_8))).contains("web page");
+        assertThat(refusal(Arrays.copyOf(good, good.length / 2))).startsWith("file_unreadable line 1");
+        assertThat(refusal(wrongChecksum)).contains("damaged");
+        assertThat(refusal(new Workbook().with(Workbook.SHEET, "<worksheet><sheetData>" + HEADER + GOOD + "<row")))
+                .startsWith("file_unreadable line 3");
+    }
+
+    @Test
+    void an_entity_is_never_resolved() throws IOException {
+        String sheet = "<!DOCTYPE worksheet [<!ENTITY secret SYSTEM \"file:///etc/passwd\">]>"
+                + Workbook.sheet(HEADER, row(2, "ch_1", number("45"), "&secret;"));
+
+        assertThat(refusal(new Workbook().with(Workbook.SHEET, sheet))).startsWith("file_unreadable line 1");
+    }
+
+    @Test
+    void a_small_file_that_would_fill_the_memory_is_refused() throws IOException {
+        var manyParts = new Workbook(HEADER, GOOD);
+        for (int i = 0; i < 1_000; i++) {
+            manyParts.with("part" + i, "");
+        }
+
+        assertThat(refusal(manyParts)).contains(TOO_LARGE);
+        assertThat(refusal(new Workbook(HEADER, GOOD, row(3, "a".repeat(1 << 20)))))
+                .contains("line 3: " + TOO_LARGE);
+        assertThat(refusal(new Workbook(HEADER, row(2, "<c r=\"AAAA2\"/>")))).contains("line 2: " + TOO_LARGE);
+        assertThat(refusal(withTexts("<si/>".repeat(1_200_001)))).contains(TOO_LARGE);
+        assertThat(refusal(withTexts("<xf/>".repeat(2_000_000)))).contains(TOO_LARGE);
+        assertThat(refusal(withTexts("<row><si/></row>"))).startsWith("file_unreadable");
+    }
+
+    @Test
+    @Tag("slow")
+    void shared_texts_have_a_limit_in_bytes() throws IOException {
+        assertThat(refusal(withTexts(("<si><t>" + "a".repeat(100_000) + "</t></si>").repeat(520))))
+                .contains(TOO_LARGE);
+    }
+
+    private static Workbook withTexts(String xml) {
+        return new Workbook(HEADER, GOOD).with(Workbook.TEXTS, "<sst>" + xml + "</sst>");
+    }
+
+    private static String refusal(Workbook workbook) throws IOException {
+        return refusal(workbook.bytes());
+    }
+
+    private static String refusal(byte[] file) {
+        RefusedFileException refused =
+                catchThrowableOfType(RefusedFileException.class, () -> Exports.parse(file, MAPPING));
+        assertThat(refused).isNotNull();
+        return refused.code().word() + " " + refused.getMessage();
+    }
+}

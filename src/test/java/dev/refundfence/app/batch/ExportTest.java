@@ -1,0 +1,182 @@
+package dev.refundfence.app.batch;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.app.batch.ExportSummary.Guess;
+import dev.refundfence.app.batch.ExportSummary.Status;
+import dev.refundfence.csv.CsvFile;
+import dev.refundfence.csv.TextFiles;
+import dev.refundfence.engine.batch.BatchLine;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An export is read as its uploader says, gives the same keys every time, and nothing in it is guessed. */
+class ExportTest {
+    private static final String STRIPE = "occasion=Festival 2026&provider=stripe&provider_payment_id_column=id";
+    private static final String ALL = STRIPE + "&amount=all";
+    private static final String FROM_COLUMN = STRIPE + "&amount_column=Amount&currency_column=Currency";
+    private static final String ADYEN = "occasion=x&provider=adyen&provider_payment_id_column=Psp Reference&amount=all"
+            + "&captured_column=Amount&currency=EUR";
+
+    private static final String ATTEMPTS = """
+            id,Amount,Currency,PaymentIntent ID,Status
+            ch_1a,80.00,eur,pi_1,Failed
+            ch_1b,80.00,eur,pi_1,Paid
+            ,30.00,eur,pi_2,requires_payment_method
+            ch_3,45.00,eur,pi_3,Partially refunded
+            """;
+
+    @Test
+    void attempts_that_have_not_paid_are_left_out_unless_the_uploader_says_otherwise() throws IOException {
+        assertThat(read(ATTEMPTS, ALL))
+                .containsExactly("Status: failed", "ch_1b all", "Status: requires payment method", "ch_3 all");
+        assertThat(read(ATTEMPTS, ALL + "&statuses=PAID,failed"))
+                .containsExactly(
+                        "ch_1a all", "ch_1b all", "Status: requires payment method", "Status: partially refunded");
+        assertThat(read(ATTEMPTS, ALL + "&status_column="))
+                .containsExactly("ch_1a all", "ch_1b all", "payment_invalid", "ch_3 all");
+    }
+
+    @Test
+    void a_second_export_has_the_same_keys_whatever_its_order_columns_amounts_and_encoding() throws IOException {
+        List<String> first = keys("id,Amount,Currency\nch_1,45.00,eur\nch_2,45.00,eur\n".getBytes(UTF_8), FROM_COLUMN);
+        List<String> second = keys(
+                "Name, first;ID\r\nEve;ch_3\r\nBob;ch_2\r\nAnn;ch_1\r\n".getBytes(UTF_16),
+                ALL.replace("Festival 2026", " festival-2026"));
+
+        assertThat(second).doesNotHaveDuplicates().endsWith(first.get(1), first.get(0));
+    }
+
+    @Test
+    void rows_of_one_payment_are_one_refund_unless_a_column_tells_them_apart() throws IOException {
+        byte[] tickets = "id,Ticket\nch_1,ann@example.com\nch_1,bob@example.com\n".getBytes(UTF_8);
+        String each = STRIPE + "&amount=20.00&currency=EUR";
+
+        assertThat(keys(tickets, each).stream().distinct()).hasSize(1);
+        assertThat(keys(tickets, each + "&item_column=ticket"))
+                .doesNotHaveDuplicates()
+                .noneMatch(key -> key.contains("example"));
+        assertThat(read("id,Ticket\nch_1,\nch_1,1.23457E+17\n", each + "&item_column=ticket"))
+                .containsExactly("key_invalid", "id_damaged");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            45,5     | eur | ch_1 45.50 EUR
+            1,200.00 | usd | ch_1 1200.00 USD
+            1.200,00 | eur | ch_1 1200.00 EUR
+            4500.00  | jpy | ch_1 4500 JPY
+            4500.50  | jpy | amount_unreadable
+            1.000    | jpy | amount_unreadable
+            1,000    | eur | amount_unreadable
+            1.000    | eur | amount_unreadable
+            45.005   | eur | amount_unreadable
+            -45.00   | eur | amount_unreadable
+            4.5E+1   | eur | amount_unreadable
+            45.00    |     | currency_invalid
+            """)
+    void an_amount_is_taken_only_if_it_can_mean_one_thing(String amount, String currency, String line)
+            throws IOException {
+        String file = "id;Amount;Currency\nch_1;" + amount + ";" + (currency == null ? "" : currency) + "\n";
+
+        assertThat(read(file, FROM_COLUMN)).containsExactly(line);
+    }
+
+    @Test
+    void one_amount_for_all_is_not_paid_in_another_currency() throws IOException {
+        assertThat(read(
+                        "id,Currency\nch_1,eur\nch_2,gbp\n",
+                        STRIPE + "&amount=20&currency=eur&currency_column=Currency"))
+                .containsExactly("ch_1 20.00 EUR", "currency_invalid");
+    }
+
+    @Test
+    void ids_that_a_spreadsheet_has_rounded_are_refused() throws IOException {
+        String rounded =
+                "Psp Reference,Amount\n8515461234567890,5\n8515461234567910,5\n8515461234568120,5\n8515461234569990,5\n";
+
+        assertThat(read("Psp Reference,Amount\n8.51546E+15,5\n", ADYEN)).containsExactly("id_damaged");
+        assertThatThrownBy(() -> read(rounded, ADYEN)).hasMessageStartingWith("line 2: a spreadsheet has rounded");
+        assertThat(read(rounded + "8515461234567893,5\n", ADYEN)).hasSize(5).allMatch(line -> line.endsWith(" all"));
+    }
+
+    @Test
+    void repeated_and_empty_names_are_told_apart_by_position() throws IOException {
+        String file = ",id,Amount,amount,Currency\nAnn,ch_1,45.00,5.00,eur\n";
+
+        assertThatThrownBy(() -> read(file, FROM_COLUMN))
+                .hasMessageContaining("Its columns are column 1, id, Amount (column 3), amount (column 4), Currency");
+        assertThat(read(file, FROM_COLUMN.replace("=Amount", "=Amount (column 4)")))
+                .containsExactly("ch_1 5.00 EUR");
+    }
+
+    @Test
+    void an_end_that_may_be_cut_off_is_refused_if_it_decides_what_is_paid() throws IOException {
+        assertThatThrownBy(() -> read("id,Status\nch_1,Paid\nch_2,Fai", ALL))
+                .hasMessageStartingWith("line 3: the file ends");
+        assertThat(read("id,Name\nch_1,An", ALL)).containsExactly("ch_1 all");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            id,Amount          | &occasion=--                     | name the occasion
+            id,Amount          | &provider=nobody                 | must be one of [adyen, stripe]
+            id,Amount          | &provider=adyen                  | (captured_column)
+            id,Amount          | &provider=                       | name the provider
+            id,Amount          | &amount=                         | either one amount
+            id,Amount          | &amount_column=Amount            | either one amount
+            id,Amount          | &amount=20                       | which currency
+            id,Amount          | &amount=1,000&currency=EUR       | without a separator
+            id,Amount          | &amount=&amount_column=Amount    | (currency_column)
+            id,Amount          | &item_column=Amount              | only once
+            id,Amount          | &statuses=Paid                   | (status_column)
+            id,operation_key   | &reason=x                        | has the column operation_key
+            ch_3MtwBwLkd,45.00 | &provider_payment_id_column=ch_3MtwBwLkd | the first row looks like a payment
+            """)
+    void a_mapping_that_is_incomplete_or_does_not_fit_says_what_to_change(String header, String change, String fix) {
+        assertThatThrownBy(() -> read(header + "\nch_1,5\n", ALL + change))
+                .hasMessageContaining(fix)
+                .hasFieldOrPropertyWithValue("code", BatchProblem.MAPPING_INVALID);
+    }
+
+    @Test
+    void the_summary_recognises_the_usual_exports() throws IOException {
+        assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR"));
+        assertThat(summary(ATTEMPTS).statuses())
+                .extracting(Status::asWritten, Status::meansUnpaid)
+                .startsWith(tuple("Failed", true), tuple("Paid", false));
+        assertThat(summary("Psp Reference,Main Amount,Main Currency\nQFQTPCQ8HXSKGK82,5,EUR\nX,5,GBP\n")
+                        .guess())
+                .isEqualTo(new Guess("adyen", "Psp Reference", "Main Amount", "Main Currency", ""));
+        assertThat(summary("Currency,Gross,Transaction ID\nUSD,5.00,2GG279541U471931P\n")
+                        .guess())
+                .isEqualTo(new Guess("paypal", "Transaction ID", "Gross", "Currency", "USD"));
+        assertThat(summary("Order,Total,Payment Reference\n1001,5.00,tr_WDqYK6\n")
+                        .guess())
+                .isEqualTo(new Guess("mollie", "Payment Reference", "Total", "", ""));
+    }
+
+    private static ExportSummary summary(String text) throws IOException {
+        try (var csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(UTF_8))))) {
+            return ExportSummary.read("export.csv", csv, null);
+        }
+    }
+
+    private static List<String> keys(byte[] file, String query) throws IOException {
+        return Exports.parse(file, query).stream()
+                .map(line -> ((BatchLine.Parsed) line).request().key().value())
+                .toList();
+    }
+
+    private static List<String> read(String text, String query) throws IOException {
+        return Exports.describe(text.getBytes(UTF_8), query);
+    }
+}
