@@ -89,6 +89,8 @@ ALTER TABLE batches ADD COLUMN recount_unpaid INT NOT NULL DEFAULT 0;
 CREATE INDEX ix_batches_recount ON batches (recount_line);
 -- How many of the batch's refunds had failed or were cancelled at the last count. Null while lines wait for their turn.
 ALTER TABLE batches ADD COLUMN counted_failures INT NULL;
+-- When an operator last marked the unpaid lines as handled.
+ALTER TABLE batches ADD COLUMN handled_at DATETIME(6) NULL;
 
 -- When an earlier batch, which has left a line of this payment unpaid, was uploaded; null if there is none.
 ALTER TABLE batch_verdicts ADD COLUMN first_asked_at DATETIME(6) NULL;

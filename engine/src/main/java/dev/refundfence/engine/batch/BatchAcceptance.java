@@ -30,6 +30,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -67,10 +67,11 @@ final class BatchCheck {
     // Asking a provider about a payment is slow. A chunk ends after this time, so that progress shows and other batches
     // are checked too. It is shorter than a runner's lease, or two instances would ask about the same payments.
     private static final Duration MAX_CHUNK_TIME = Duration.ofSeconds(3);
+    // Some payments need further requests, one after the other. The answers for the lines after that time are lost.
+    private static final Duration MAX_TIME_FOR_FURTHER_READS = Duration.ofSeconds(45);
     private static final Duration MIN_RETRY_PAUSE = Duration.ofSeconds(1);
     private static final Duration RETRY_UNREADABLE_FOR = Duration.ofSeconds(30);
     private static final int MAX_UNREADABLE = 10;
-    private static final int LINES_PER_FURTHER_UNREADABLE = 1_000;
 
     private final Transactions transactions;
     private final RefundIntake intake;
@@ -140,14 +141,14 @@ final class BatchCheck {
                 if (!verdicts.isEmpty()) {
                     break;
                 }
-                if (!givesUpOn(line)) {
+                if (!givesUpOnNextLine()) {
                     noteWait(line, verdict);
                     return false;
                 }
             }
             verdict.setWaitingAt(queueOf(line, verdict));
             verdicts.add(verdict);
-            if (System.nanoTime() - began > MAX_CHUNK_TIME.toNanos()) {
+            if (System.nanoTime() - began > MAX_TIME_FOR_FURTHER_READS.toNanos()) {
                 break;
             }
         }
@@ -189,19 +190,23 @@ final class BatchCheck {
 
     /**
      * Whether to refuse the next unchecked line, whose payment the provider has not shown. For example, PayPal answers 500 for one capture,
-     * again and again, and the other 99,999 lines must not wait for it. After many such lines the provider is probably down, so
+     * again and again, and the other 99,999 lines must not wait for it. After ten such lines with no ready one between them, the provider is probably down, so
      * the check waits however long that takes.
      */
-    private boolean givesUpOn(BatchLinesRecord line) {
-        int most = MAX_UNREADABLE + line.getLine() / LINES_PER_FURTHER_UNREADABLE;
+    private boolean givesUpOnNextLine() {
+        Field<Integer> lastReadyLine = DSL.select(DSL.coalesce(DSL.max(BATCH_VERDICTS.LINE), 0))
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"))
+                .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.VERDICT.eq(LineVerdict.READY))
+                .asField();
         return batch.getNote() != null
                 && transactions.read(sql -> movedAt().plus(RETRY_UNREADABLE_FOR).isBefore(DatabaseClock.read(sql))
                         && sql.fetchCount(
                                         BATCH_VERDICTS,
                                         BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
                                         BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED),
+                                        BATCH_VERDICTS.LINE.gt(lastReadyLine),
                                         BATCH_VERDICTS.CODE.eq(RefusalCode.PROVIDER_UNAVAILABLE.word()))
-                                < most);
+                                < MAX_UNREADABLE);
     }
 
     private Instant movedAt() {
@@ -296,8 +301,19 @@ final class BatchCheck {
         if (payment == null || existingRefundsByKey.containsKey(request.key().value())) {
             return payment;
         }
-        Shown known = Objects.requireNonNullElse(shown, Shown.NOTHING);
         boolean asksForAll = request.amountMinor() == null;
+        Money stated = request.payment() == null ? null : request.payment().captured();
+        if (asksForAll
+                && stated != null
+                && stated.minor() != payment.row.getCapturedMinor()
+                && !providers.payments().readsEachPayment(payment.row.getProvider())) {
+            throw new RefusedException(
+                    RefusalCode.PAYMENT_CONFLICT,
+                    "captured: the payment is registered with "
+                            + PaymentTables.toPayment(payment.row).captured()
+                            + ", so \"all\" is unclear; give the amount, or correct the payment's registration");
+        }
+        Shown known = Objects.requireNonNullElse(shown, Shown.NOTHING);
         if (payment.books == null) {
             if (shown != null || asksForAll) {
                 long refunded =
@@ -334,7 +350,8 @@ final class BatchCheck {
                         : new SeenMoney(payment.books, batch.getId(), batch.getCreatedAt()).fingerprint());
         RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
-        if (stored == null && payment.isWhollyRefunded()) {
+        boolean isSettledByKey = stored != null && (amountMinor != null || PaymentTables.asksForAll(stored));
+        if (!isSettledByKey && payment.isWhollyRefunded()) {
             verdict.setAmountMinor(amountMinor);
             verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
             verdict.setMessage(
@@ -369,6 +386,7 @@ final class BatchCheck {
         } else if (RefundIntake.isRepeatOf(stored, request)) {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
+            verdict.setAmountMinor(line.amountMinor());
             CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
         }
     }

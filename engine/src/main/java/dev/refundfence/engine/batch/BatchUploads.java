@@ -10,6 +10,7 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +63,7 @@ public record BatchUploads(Transactions transactions) {
      */
     public Uploaded upload(FileInfo file, Iterator<BatchLine> lines, String sha256) {
         Optional<Uploaded> earlier = findByFileHash(file.caller(), sha256);
-        if (earlier.isPresent()) {
+        if (earlier.isPresent() && !makeWayForNewCheck(earlier.get().batch().id())) {
             return earlier.get();
         }
         long id = transactions.write(sql -> {
@@ -82,6 +84,30 @@ public record BatchUploads(Transactions transactions) {
         } catch (DuplicateKeyException uploadedMeanwhile) {
             return findByFileHash(file.caller(), sha256).orElseThrow(() -> uploadedMeanwhile);
         }
+    }
+
+    /**
+     * Frees the file's hash if its batch can pay nothing more and has left lines unpaid. For example, ten payments were unknown, the caller
+     * registers them, and sends the same file again. That must give a new preview, and not the old refusals.
+     */
+    private boolean makeWayForNewCheck(long id) {
+        return transactions.write(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
+            boolean hasUnpaidLines = new UnpaidLines(sql, row).hasRefusedLine()
+                    || Objects.requireNonNullElse(row.getCountedFailures(), 0) > 0;
+            boolean isEmptyPreview = row.getState() == BatchState.CHECKED && BatchRows.countPayableLines(row) == 0;
+            if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
+                return false;
+            }
+            if (isEmptyPreview) {
+                BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
+                new UnpaidLines(sql, row).returnToSource();
+            } else {
+                row.setSha256(null);
+                row.update();
+            }
+            return true;
+        });
     }
 
     private Optional<Uploaded> findByFileHash(Caller caller, String sha256) {

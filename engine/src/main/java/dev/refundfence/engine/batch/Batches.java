@@ -217,6 +217,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                                     + " its check has ended");
                 }
                 BatchRows.changeToCancelled(sql, row, mayHaveRun, actor.name(), reason);
+                if (row.getStartedAt() == null) {
+                    new UnpaidLines(sql, row).returnToSource();
+                }
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
@@ -225,7 +228,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     /**
      * Makes a new batch of the lines that this one has left unpaid, and answers with that. It is filled and checked in the background, and
-     * must be started like a file that the actor has uploaded. A batch that has not started is cancelled. A repeated command answers with
+     * must be started like a file that the actor has uploaded, or that the first uploader has if nobody has approved it. A batch that has not started is cancelled. A repeated command answers with
      * the same new batch, unless that is cancelled, or this one is in the inbox again.
      */
     public Answer checkAgain(long id, Actor actor) {
@@ -269,8 +272,10 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     /** The new batch takes over the file's hash, so that the same file leads to the new preview, and not to the old refusals. */
     private static BatchesRecord insertRecheck(DSLContext sql, BatchesRecord source, Actor actor) {
         Batch old = Batch.of(source);
+        // Lines that no second operator has approved keep their author, who must not approve them.
+        String uploader = old.uploadedBy() != null && old.approvedBy() == null ? old.uploadedBy() : actor.operator();
         BatchesRecord row = BatchUploads.newRow(
-                sql, new BatchUploads.FileInfo(old.caller(), actor.operator(), old.name(), old.header(), old.format()));
+                sql, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
         row.setState(BatchState.CHECKING);
         row.setSha256(source.getSha256());
         row.setSourceId(source.getId());
@@ -301,7 +306,12 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             if (row.getUnhandledLines() != seenLines) {
                 return refuse(RefusalReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
             }
+            if (row.getRecountLine() != null || new UnpaidLines(sql, row).beginCountIfDue()) {
+                return refuse(
+                        RefusalReason.WRONG_STATE, "the unpaid lines are being counted anew; look again in a moment");
+            }
             row.setUnhandledLines(0);
+            row.setHandledAt(DatabaseClock.read(sql));
             row.update();
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
             return null;
@@ -309,7 +319,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     private interface Command {
-        /** Changes the locked row. Returns null to answer with that batch. Before a refusal it must write nothing. */
+        /** Changes the locked row. Returns null to answer with that batch. What it writes before a refusal is committed too. */
         @Nullable
         Answer apply(DSLContext sql, BatchesRecord row);
     }

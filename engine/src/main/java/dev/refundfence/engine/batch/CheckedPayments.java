@@ -12,6 +12,7 @@ import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.AllThatIsLeft;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.Transactions;
@@ -88,14 +89,15 @@ final class CheckedPayments implements KnownPayments {
 
         /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
         boolean isWhollyRefunded() {
-            boolean isUndecided = books != null && (books.balance().reported() > 0 || Disputes.isDisputed(row));
+            boolean isUndecided =
+                    books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row));
             return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
         }
 
         private boolean hasPaidOrPendingAmountOf(long amountMinor) {
-            // Of an unregistered payment we know only the refunded total, which may contain this amount.
+            // Of an unregistered payment we know only the refunded total, and neither its parts nor their dates.
             if (books == null) {
-                return row.getOutsideMinor() >= amountMinor;
+                return row.getOutsideMinor() > 0;
             }
             return books.refunds().stream()
                             .anyMatch(refund -> refund.amountMinor() == amountMinor
@@ -168,9 +170,8 @@ final class CheckedPayments implements KnownPayments {
 
     private boolean mayOtherMoneyHavePaid(ProjectedPayment payment, long amountMinor, BatchesRecord batch) {
         Instant firstAskedAt = firstAskedAt(payment, batch);
-        return payment.books == null
-                ? firstAskedAt != null && payment.row.getOutsideMinor() > 0
-                : new SeenMoney(payment.books, batchId, batch.getCreatedAt())
+        return payment.books != null
+                && new SeenMoney(payment.books, batchId, batch.getCreatedAt())
                         .mayHavePaid(amountMinor, batch.getUploadedBy() != null, firstAskedAt);
     }
 

@@ -51,6 +51,8 @@ public final class OccasionKeys {
     }
 
     /**
+     * The key of one line.
+     *
      * @param provider empty if {@code paymentId} is the caller's id
      * @param item tells apart the lines of one payment; null if the occasion refunds each payment once. Its case and its leading zeros do not
      *     count, because a spreadsheet turns 007 into 7

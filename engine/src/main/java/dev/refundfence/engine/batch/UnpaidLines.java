@@ -1,10 +1,12 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.fence.Transitions;
@@ -17,9 +19,11 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +40,8 @@ import org.jspecify.annotations.Nullable;
 record UnpaidLines(DSLContext sql, BatchesRecord row) {
     private static final int LINES_PER_CHUNK = 500;
 
-    /** {@code failed}: the refund whose successor key the line gets; null if its own key will do. */
-    private record Unpaid(BatchLinesRecord line, @Nullable RefundJobsRecord failed) {}
+    /** {@code predecessor}: the refund whose successor key the line gets; null if the line keeps its key. */
+    private record Unpaid(BatchLinesRecord line, @Nullable RefundJobsRecord predecessor) {}
 
     /**
      * Begins a count when the batch has no more lines to accept, and again when further refunds have ended unpaid. Returns whether it has
@@ -72,7 +76,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
         return !row.getCountedFailures().equals(before);
     }
 
-    private boolean hasRefusedLine() {
+    boolean hasRefusedLine() {
         return sql.fetchExists(
                 BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"),
                 BATCH_VERDICTS.BATCH_ID.eq(row.getId()),
@@ -94,6 +98,21 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 new UnpaidLines(sql, other).beginCount();
                 other.update();
             }
+        }
+    }
+
+    /**
+     * Puts the lines that this batch was to check again back into the inbox, because it is cancelled unstarted. A preview that was never
+     * in the inbox stays out.
+     */
+    void returnToSource() {
+        BatchesRecord source = row.getSourceId() == null ? null : BatchRows.lock(sql, row.getSourceId());
+        if (source != null
+                && (source.getStartedAt() != null
+                        || source.getSourceId() != null
+                        || source.getChangedBy().equals(Transitions.SYSTEM_ACTOR))) {
+            new UnpaidLines(sql, source).beginCount();
+            source.update();
         }
     }
 
@@ -162,8 +181,8 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
             copy.setErrorCode(LineResult.LINE_ERASED);
             copy.setErrorMessage(
                     "the line's content was erased; if it is still owed, upload it again with the same key");
-        } else if (copy.getRequest() != null && unpaid.failed() != null) {
-            var key = new OperationKey(SuccessorKeys.after(unpaid.failed().getOperationKey()));
+        } else if (copy.getRequest() != null && unpaid.predecessor() != null) {
+            var key = new OperationKey(SuccessorKeys.after(unpaid.predecessor().getOperationKey()));
             copy.setOperationKey(key.value());
             copy.setRequest(BatchRows.toJson(BatchRows.parseJson(copy.getRequest(), BatchLine.Request.class)
                     .withKey(key)));
@@ -177,33 +196,69 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
 
     private List<Unpaid> readChunk(BatchesRecord batch, int after) {
         List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK);
-        Map<String, RefundJobsRecord> refunds = SuccessorKeys.findLatest(
-                sql,
-                batch.getCaller(),
-                lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList());
+        List<String> keys =
+                lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
+        Map<String, RefundJobsRecord> refunds = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
+        Set<String> corrected = readKeysInLaterBatches(batch, keys);
         List<Unpaid> unpaid = new ArrayList<>();
         for (CheckedLine line : lines) {
             RefundJobsRecord refund = refunds.get(line.key());
-            boolean hasFailed = refund != null && SuccessorKeys.hasEndedUnpaid(refund);
-            if (line.verdict().mayBeOwed()
-                    && (refund == null || hasFailed || !isTakenOverBy(refund, line.checked(), batch.getCreatedAt()))) {
-                unpaid.add(new Unpaid(line.uploaded(), hasFailed ? refund : null));
+            if (!line.verdict().mayBeOwed() || corrected.contains(line.key()) || isHandled(batch, refund)) {
+                continue;
+            }
+            if (refund == null || SuccessorKeys.hasEndedUnpaid(refund)) {
+                unpaid.add(new Unpaid(line.uploaded(), refund));
+            } else if (!isTakenOverBy(refund, line, batch.getCreatedAt())) {
+                // Example: the key has paid 4.50, and the line asks for all. The other 40.50 cannot be too much.
+                boolean asksForRest = asksForAll(line) && isOfSamePayment(refund, line);
+                unpaid.add(new Unpaid(line.uploaded(), asksForRest ? refund : null));
             }
         }
         return unpaid;
     }
 
+    /** The newest started file that has a key answers for it. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50. */
+    private Set<String> readKeysInLaterBatches(BatchesRecord batch, List<String> keys) {
+        return new HashSet<>(sql.selectDistinct(BATCH_LINES.OPERATION_KEY)
+                .from(BATCHES.forceIndex("ix_batches_caller"))
+                .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
+                .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
+                .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.gt(batch.getId()))
+                .and(BATCHES.STARTED_AT.isNotNull())
+                .fetch(BATCH_LINES.OPERATION_KEY));
+    }
+
+    /** Operators may have paid a line that they have marked as handled. Only a refund that has ended since then is news. */
+    private static boolean isHandled(BatchesRecord batch, @Nullable RefundJobsRecord refund) {
+        Instant endedAt = refund == null ? null : refund.getClosedAt();
+        return batch.getHandledAt() != null && (endedAt == null || endedAt.isBefore(batch.getHandledAt()));
+    }
+
     /**
      * Whether the refund under the line's key is the line's own, or its correction. For example, a cancelled line of 4.50 is paid as 45.00
-     * by a later file. But a line of 45.00 that was refused, because its key had paid 4.50, stays unpaid.
+     * by a single request. But a line of 45.00 that was refused, because its key had paid 4.50, stays unpaid.
      */
-    private static boolean isTakenOverBy(RefundJobsRecord refund, BatchVerdictsRecord line, Instant uploadedAt) {
-        boolean isSame = refund.getPaymentId().equals(line.getPaymentId())
-                && refund.getAmountMinor().equals(line.getAmountMinor());
+    private static boolean isTakenOverBy(RefundJobsRecord refund, CheckedLine line, Instant uploadedAt) {
+        BatchVerdictsRecord checked = line.checked();
+        boolean isSame = isOfSamePayment(refund, line)
+                && (asksForAll(line)
+                        ? PaymentTables.asksForAll(refund)
+                        : refund.getAmountMinor().equals(checked.getAmountMinor()));
         boolean isLater = Objects.requireNonNullElse(refund.getUploadedAt(), refund.getCreatedAt())
                 .isAfter(uploadedAt);
-        boolean wasKeyTaken =
-                LineResult.KEY_CONFLICT.equals(line.getCode()) || LineResult.KEY_ENDED_UNPAID.equals(line.getCode());
+        boolean wasKeyTaken = LineResult.KEY_CONFLICT.equals(checked.getCode())
+                || LineResult.KEY_ENDED_UNPAID.equals(checked.getCode());
         return isSame || (isLater && !wasKeyTaken);
+    }
+
+    private static boolean isOfSamePayment(RefundJobsRecord refund, CheckedLine line) {
+        return refund.getPaymentId().equals(line.checked().getPaymentId());
+    }
+
+    /** False for a line that is invalid or erased. */
+    private static boolean asksForAll(CheckedLine line) {
+        String request = line.uploaded().getRequest();
+        return request != null
+                && BatchRows.parseJson(request, BatchLine.Request.class).amountMinor() == null;
     }
 }

@@ -207,12 +207,12 @@ public final class PaymentPreviews {
     public boolean catchUp(StoredPayment stored, Shown shown) {
         FoundPayment found = shown.paymentOrRefuse();
         Payment payment = stored.payment();
-        boolean hasFurtherCapture = found != null
-                && registrations.mayHaveFurtherCapture(payment)
-                && !found.captured().equals(payment.captured())
-                && Registrations.isAtLeast(found.captured(), payment.captured());
+        Payment current = found != null && registrations.mayHaveFurtherCapture(payment)
+                ? Registrations.withHigherCapture(payment, found.captured())
+                : payment;
+        boolean hasFurtherCapture = !current.equals(payment);
         if (hasFurtherCapture) {
-            registrations.intake.register(Registrations.withHigherCapture(payment, found.captured()));
+            registrations.intake.register(current);
         }
         long taken = payment.captured().minor() - stored.refundableMinor();
         boolean mayLackRefund = isRead(payment, false)

@@ -94,7 +94,7 @@ class BatchReadsTest {
     @Test
     void the_preview_knows_what_was_refunded_before_we_knew_the_payment() {
         askProvider();
-        refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 1_500L, "debit-4", 500L));
+        refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 500L));
 
         long id = shop.checked(ANN, tickets(4));
 
@@ -164,6 +164,15 @@ class BatchReadsTest {
 
         assertThat(shop.payouts("k-1")).isOne();
         assertThat(registeredCapture()).isEqualTo(euros(4_500));
+    }
+
+    @Test
+    void all_is_refused_where_the_file_and_the_registration_differ_and_the_provider_cannot_say() {
+        register("debit-1", 100_000);
+
+        long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_conflict");
     }
 
     @Test

@@ -21,7 +21,6 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
@@ -127,7 +126,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_refund_that_ends_unpaid_brings_its_batch_back_although_others_are_open() {
+    void a_refund_that_ends_unpaid_brings_its_batch_back_although_others_are_open_but_no_line_that_was_handled() {
         long id = shop.approved(
                 List.of(tickets(1).getFirst(), line("b", "order-1", 100L), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
@@ -139,25 +138,86 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
 
         assertThat(shop.batch(id).endedAt()).isNull();
-        assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+        assertThat(shop.batch(id).unhandledLines()).isOne();
         assertThat(shop.store.rows.job(shop.job("k-1")).getWaitsFor()).isNull();
+        assertThat(shop.lines(shop.checkedAgain(id, ANN)))
+                .extracting(LineResult::key)
+                .containsExactly("k-1:again");
     }
 
-    @Test
-    void a_file_whose_cause_is_mended_leads_to_the_new_preview_once_it_is_checked_again() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_file_that_comes_again_after_its_cause_is_mended_gets_a_new_preview(boolean wasStarted) {
         List<BatchLine.Request> file = List.of(line("a", "order-1", 1_500L));
         long first = shop.checked(CALLER, file);
+        if (wasStarted) {
+            shop.start(first, CALLER);
+            shop.runAndSend();
+        }
         shop.store.paymentIntake.register(new Payment(
                 SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
 
-        long again = shop.checkedAgain(first, CALLER);
+        long again = shop.checked(CALLER, file);
         shop.start(again, CALLER);
         shop.runAndSend();
 
         assertThat(shop.upload(CALLER, file)).isEqualTo(again);
-        assertThat(shop.batch(first).state()).isEqualTo(BatchState.CANCELLED);
         assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
         assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    @Test
+    void a_customer_who_got_a_tenth_stays_in_the_inbox_and_gets_the_rest_of_all() {
+        shop.approved(List.of(carrying("a", "order-1", "debit-1", 1_000L)));
+        shop.runAndSend();
+        List<BatchLine.Request> file = List.of(line("a", "order-1", null));
+        long corrected = shop.approved(file);
+        shop.runAndSend();
+        assertThat(shop.batch(corrected).unhandledLines()).isOne();
+
+        long again = shop.checkedAgain(corrected, ANN);
+        shop.start(again, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(again))
+                .extracting(LineResult::key, LineResult::amount, LineResult::outcome)
+                .containsExactly(tuple("a:again", new Money(9_000, "EUR"), PAID));
+        assertThat(shop.lines(shop.checked(ANN, List.of(line("a", "order-1", null), line("b", "order-1", 1L)))))
+                .extracting(LineResult::verdict)
+                .containsOnly(LineVerdict.ALREADY_REFUNDED);
+    }
+
+    @Test
+    void only_the_corrected_file_offers_a_key_that_the_wrong_file_has_used_up() {
+        long wrong = cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
+
+        long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
+        shop.runAndSend();
+
+        assertThat(shop.batches.listWithUnhandledLines(10))
+                .extracting(Batch::id)
+                .containsExactly(corrected);
+        assertThat(shop.batch(shop.checkedAgain(wrong, ANN)).lines()).isZero();
+    }
+
+    @Test
+    void lines_return_to_the_inbox_if_their_new_preview_is_cancelled() {
+        long id = cancelledWithItsFirstLinesQueued(tickets(2));
+
+        shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");
+        shop.runWithoutSends();
+
+        assertThat(shop.batches.listWithUnhandledLines(10))
+                .extracting(Batch::id, Batch::unhandledLines)
+                .containsExactly(tuple(id, 2));
+    }
+
+    @Test
+    void an_author_cannot_approve_her_lines_after_a_colleague_has_checked_them_again() {
+        long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), BOB);
+
+        assertThat(shop.start(again, ANN)).hasFieldOrPropertyWithValue("reason", Batches.RefusalReason.OWN_BATCH);
+        assertThat(shop.start(again, BOB)).isInstanceOf(Batches.Answer.Done.class);
     }
 
     @Test

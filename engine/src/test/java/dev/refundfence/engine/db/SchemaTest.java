@@ -212,7 +212,7 @@ class SchemaTest {
                     SELECT 1, id, id, '[]', operation_key, '', CONCAT('{"amountMinor":', IF(id = %d, 'null', '100'), '}')
                     FROM refund_jobs WHERE batch_id = 1""".formatted(callers));
             old.asOwner(
-                    "ALTER TABLE batches DROP COLUMN unhandled_lines, DROP COLUMN check_retry_at, ADD COLUMN trial_until DATETIME(6)");
+                    "ALTER TABLE batches DROP COLUMN unhandled_lines, DROP COLUMN check_retry_at, DROP COLUMN handled_at, ADD COLUMN trial_until DATETIME(6)");
             old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
             old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at, DROP COLUMN seen_money");
             old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");

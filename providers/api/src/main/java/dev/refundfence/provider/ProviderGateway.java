@@ -73,8 +73,8 @@ public interface ProviderGateway {
         /** For a provider whose one reply also serves {@link #readPayment}. */
         public static FoundPayment of(String providerPaymentId, PaymentRead.Described shown) {
             RefundedTotal total = shown.total();
-            boolean isKnown = total != null && shown.capture() != Capture.ENDED;
-            return new FoundPayment(providerPaymentId, shown.captured(), isKnown ? total.minor() : null);
+            Long refunded = total == null || shown.capture() == Capture.ENDED ? null : Long.valueOf(total.minor());
+            return new FoundPayment(providerPaymentId, shown.captured(), refunded);
         }
     }
 

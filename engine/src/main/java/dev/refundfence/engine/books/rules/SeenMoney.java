@@ -89,7 +89,9 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
                 false,
                 false,
                 null,
-                batch);
+                batch,
+                false,
+                false);
     }
 
     // Example: the read before the send of line 1 finds last year's goodwill of 5.00. No money has moved since the
