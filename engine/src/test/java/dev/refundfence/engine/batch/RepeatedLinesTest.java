@@ -20,6 +20,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.List;
 import java.util.Map;
@@ -109,14 +110,17 @@ class RepeatedLinesTest {
     @ValueSource(booleans = {false, true})
     void the_refunds_that_are_found_before_the_send_are_covered_up_to_the_sum_that_the_provider_showed(
             boolean hasMore) {
-        var dashboard = new DashboardProvider(ACCOUNT);
+        var dashboard = new DashboardProvider(ACCOUNT) {
+            @Override
+            public ProviderContract contract() {
+                return super.contract().with(new ProviderContract.Capabilities(true, true, Map.of(), true));
+            }
+        };
         dashboard.make(null, 5_000);
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
         shop.sendTo(dashboard);
-        long id = shop.checked(CALLER, List.of(carrying("rest", "order-1", ACCOUNT, null)));
+        long id = shop.checked(CALLER, List.of(carrying("part", "order-1", ACCOUNT, 2_000L)));
         shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 1 HOUR");
-        // Leaves room in the balance, so that only the comparison of the debts can stop the line.
-        shop.store.asOwner("UPDATE batch_verdicts SET amount_minor = 2000");
         if (hasMore) {
             dashboard.make(null, 500);
         }

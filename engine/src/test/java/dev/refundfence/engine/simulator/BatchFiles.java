@@ -398,11 +398,21 @@ final class BatchFiles {
                 violations.add("M14 a line of a started batch is neither accepted nor refused", "" + batch.state());
             }
             for (FileLine line : file.lines) {
-                if (isLeftUnpaid(line) && !file.isCheckedAgain && !desk.isInInbox(file.id)) {
+                if (isLeftUnpaid(line)
+                        && !file.isCheckedAgain
+                        && !isInLaterFile(file, line)
+                        && !desk.isInInbox(file.id)) {
                     violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
                 }
             }
         }
+    }
+
+    /** That file is judged for the line instead. */
+    private boolean isInLaterFile(File file, FileLine line) {
+        return files(later -> later.isStarted && later.id > file.id).stream()
+                .flatMap(later -> later.lines.stream())
+                .anyMatch(other -> other.key.equals(line.key));
     }
 
     /** Whether every request under the line's key and its successors was refused or has failed. */

@@ -45,8 +45,7 @@ final class StripeApi implements Api {
             return intent(provider, paymentIn(path));
         }
         if (path.startsWith("/v1/charges/")) {
-            return Response.ok("{\"id\":\"%s\",\"status\":\"succeeded\",\"payment_intent\":\"%s\"}"
-                    .formatted(Api.lastPart(path), paymentIds(paymentIn(path)).getFirst()));
+            return charge(provider, paymentIn(path), Api.lastPart(path));
         }
         if (path.equals("/v1/disputes")) {
             return list(provider.disputes(paymentIn(query)));
@@ -102,6 +101,24 @@ final class StripeApi implements Api {
                         paymentIds(payment).getFirst(),
                         provider.captured(payment),
                         provider.captured(payment) + released,
+                        provider.refunded(payment) + released,
+                        provider.wasDisputed(payment)));
+    }
+
+    private Response charge(Provider provider, int payment, String id) {
+        BankDebit.State debit = provider.debit(payment);
+        long released = provider.released(payment);
+        return Response.ok("""
+                {"id":"%s","status":"%s","payment_intent":"%s","currency":"eur",\
+                "amount":%d,"amount_captured":%d,"amount_refunded":%d,"disputed":%s}\
+                """.formatted(
+                        id,
+                        debit == BankDebit.State.ARRIVED
+                                ? "succeeded"
+                                : debit == BankDebit.State.SETTLING ? "pending" : "failed",
+                        paymentIds(payment).getFirst(),
+                        provider.captured(payment) + released,
+                        provider.captured(payment),
                         provider.refunded(payment) + released,
                         provider.wasDisputed(payment)));
     }
