@@ -82,6 +82,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         } else {
             header = export.header();
             csv.allowUnnamedColumns();
+            csv.allowUndecodable();
         }
         nextRow = firstRow(csv);
     }
@@ -162,6 +163,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         requireIntact(row, ++linesRead);
         List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
+        if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
+            throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
+        }
         if (isTooLong(cells)) {
             throw new RefusedFileException(
                     BatchProblem.LINE_DAMAGED,
@@ -180,10 +184,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     /** {@code position} counts the file's lines from 1, without its header and empty rows. */
     static void requireIntact(CsvRow row, int position) {
-        if (row.isUndecodable()) {
+        String error = row.error();
+        if (TextFiles.WRONG_ENCODING.equals(error)) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
         }
-        String error = row.error();
         if (error != null) {
             throw new RefusedFileException(BatchProblem.LINE_DAMAGED, row.number(), error);
         }
@@ -228,7 +232,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
             if (error != null) {
                 throw error;
             }
-            return new BatchLine.Parsed(row.number(), fields.cells(), parseRequest(fields));
+            // Uploading the result file must not turn two refused tickets into one refund.
+            boolean needsOwnKey =
+                    export == null ? row.text("code").equals(LineResult.KEY_REPEATED) : export.hasAmountPerRow();
+            return new BatchLine.Parsed(row.number(), fields.cells(), parseRequest(fields), needsOwnKey);
         } catch (InvalidValueException wrong) {
             return new BatchLine.Invalid(
                     row.number(),

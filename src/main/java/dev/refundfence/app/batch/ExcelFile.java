@@ -1,9 +1,11 @@
 package dev.refundfence.app.batch;
 
+import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.http.ProblemException;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
@@ -12,13 +14,15 @@ import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +46,7 @@ final class ExcelFile {
     private static final Pattern LITERALS_OF_FORMAT = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].");
     private static final Pattern DATE_LETTER = Pattern.compile("(?i)[dmyhs]");
     // The library keeps a workbook's shared texts in memory, so an instance reads one workbook at a time.
-    private static final ReentrantLock ONE_AT_A_TIME = new ReentrantLock(true);
+    private static final Semaphore ONE_AT_A_TIME = new Semaphore(1, true);
 
     private final Writer csv;
     private final Map<String, Boolean> isDateByFormat = new HashMap<>();
@@ -53,29 +57,54 @@ final class ExcelFile {
         this.csv = csv;
     }
 
-    /** Throws a {@link RefusedFileException} if the workbook is damaged, too large or unclear. Thread-safe. */
-    static void convertToCsv(UploadedFile upload, OutputStream into) throws IOException {
+    /**
+     * Thread-safe.
+     *
+     * @param patience how long to wait while other workbooks are read
+     * @throws RefusedFileException if the workbook is damaged, too large or unclear
+     * @throws ProblemException if its turn has not come in time
+     */
+    static void convertToCsv(UploadedFile upload, OutputStream into, Duration patience) throws IOException {
         var excel = new ExcelFile(new BufferedWriter(new OutputStreamWriter(into, StandardCharsets.UTF_8)));
         // Given a stream, the library would load all of it into memory.
         Path file = Files.createTempFile("refunds-upload-", ".xlsx");
-        ONE_AT_A_TIME.lock();
         try {
-            try (OutputStream copy = Files.newOutputStream(file)) {
-                upload.open().transferTo(copy);
+            awaitTurn(patience);
+            try {
+                try (OutputStream copy = Files.newOutputStream(file)) {
+                    upload.open().transferTo(copy);
+                }
+                excel.convert(file);
+                excel.csv.flush();
+            } finally {
+                ONE_AT_A_TIME.release();
             }
-            excel.convert(file);
-            excel.csv.flush();
         } finally {
-            ONE_AT_A_TIME.unlock();
             Files.delete(file);
+        }
+    }
+
+    private static void awaitTurn(Duration patience) throws InterruptedIOException {
+        try {
+            if (!ONE_AT_A_TIME.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new ProblemException(
+                        Bulkhead.Refusal.TOO_MANY_AT_ONCE,
+                        "another workbook is being read; upload this one again in a moment, or save it as CSV UTF-8",
+                        Bulkhead.RETRY_AFTER);
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while another workbook was read");
         }
     }
 
     private void convert(Path file) {
         try {
-            boolean hasFormats = WorkbookLimits.check(file).hasFormats();
-            try (var workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(hasFormats, false))) {
-                for (Sheet sheet : workbook.getSheets().toList()) {
+            WorkbookLimits limits = WorkbookLimits.check(file);
+            try (var workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(limits.hasFormats(), false))) {
+                List<Sheet> sheets = workbook.getSheets().toList();
+                limits.checkSheets(sheets.stream().map(Sheet::getId).toList());
+                for (Sheet sheet : sheets) {
                     convert(sheet);
                 }
             }

@@ -48,6 +48,26 @@ record ExportColumns(List<String> names) {
             "unpaid",
             "voided");
 
+    // The money has gone back, perhaps by bank transfer, or at a provider that cannot be asked. The check would not
+    // notice.
+    private static final Set<String> RETURNED_STATUSES = Set.of(
+            "chargeback",
+            "charged back",
+            "chargedback",
+            "dispute lost",
+            "fully refunded",
+            "refund",
+            "refunded",
+            "refunded externally",
+            "refundedexternally",
+            "reversal",
+            "reversed",
+            "second chargeback",
+            "secondchargeback",
+            "sent for refund",
+            "sentforrefund",
+            "wc-refunded");
+
     static ExportColumns of(CsvFile csv) {
         List<String> written = csv.headerAsWritten();
         if (BatchFileParser.isTooLong(written)) {
@@ -96,7 +116,7 @@ record ExportColumns(List<String> names) {
         return word.isEmpty() ? EMPTY_STATUS : word;
     }
 
-    static boolean meansUnpaid(String statusWord) {
-        return UNPAID_STATUSES.contains(statusWord);
+    static boolean isLeftOutByDefault(String statusWord) {
+        return UNPAID_STATUSES.contains(statusWord) || RETURNED_STATUSES.contains(statusWord);
     }
 }

@@ -30,7 +30,7 @@ public record ExportSummary(
     public record Column(String name, List<String> samples) {}
 
     /** {@code word} is the status as {@link ExportMapping#statuses} takes it. */
-    public record Status(String word, String asWritten, int lines, boolean meansUnpaid) {}
+    public record Status(String word, String asWritten, int lines, boolean isLeftOutByDefault) {}
 
     /**
      * What the file looks like, for the person to confirm. Each part is empty if unknown.
@@ -48,6 +48,7 @@ public record ExportSummary(
     static ExportSummary read(String name, CsvFile csv, @Nullable String chosenStatusColumn) {
         ExportColumns names = ExportColumns.of(csv);
         csv.allowUnnamedColumns();
+        csv.allowUndecodable();
         String statusColumn =
                 chosenStatusColumn == null ? names.usualStatusColumn() : names.firstOf(chosenStatusColumn);
         int statusPosition = names.positionOf(statusColumn);
@@ -82,10 +83,12 @@ public record ExportSummary(
         String word = ExportColumns.statusWord(cell);
         Status seen = statuses.get(word);
         if (seen != null) {
-            statuses.put(word, new Status(word, seen.asWritten(), seen.lines() + 1, seen.meansUnpaid()));
+            statuses.put(word, new Status(word, seen.asWritten(), seen.lines() + 1, seen.isLeftOutByDefault()));
         } else if (statuses.size() < MAX_STATUSES) {
             statuses.put(
-                    word, new Status(word, Truncate.text(cell, MAX_SAMPLE_LENGTH), 1, ExportColumns.meansUnpaid(word)));
+                    word,
+                    new Status(
+                            word, Truncate.text(cell, MAX_SAMPLE_LENGTH), 1, ExportColumns.isLeftOutByDefault(word)));
         }
     }
 

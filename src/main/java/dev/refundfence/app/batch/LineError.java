@@ -14,6 +14,8 @@ public enum LineError implements LowerCaseEnum {
     CURRENCY_INVALID,
     /** The amount or the captured amount is not clearly one number above zero. */
     AMOUNT_UNREADABLE,
+    /** A row of an export has an item or an amount, but no status. */
+    STATUS_EMPTY,
     /** The reason has more than 500 characters. */
     REASON_TOO_LONG
 }

@@ -10,7 +10,6 @@ import dev.refundfence.engine.batch.OccasionKeys;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -25,11 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the rows of an export into lines of our own format, so that one parser judges both. For example, with one amount for all,
- * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The export's own cells follow, in columns such as {@code
- * export.Status}. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
+ * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The row's number, item and status follow, in columns such as {@code
+ * export.status}. No other cell is kept, because it may name a person. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
  */
 final class MappedExport {
-    /** Begins the name of each of the export's own columns. */
+    /** Begins the name of each column that only helps to find the export's row. */
     static final String COLUMN_PREFIX = "export.";
 
     private static final int MAX_OCCASION_LENGTH = 100;
@@ -177,6 +176,13 @@ final class MappedExport {
             cellByOwnColumn.put("reason", row -> reason);
         }
         cellByOwnColumn.put("metadata.occasion", row -> occasion);
+        cellByOwnColumn.put(COLUMN_PREFIX + "line", row -> Long.toString(row.number()));
+        if (itemColumn != NONE) {
+            cellByOwnColumn.put(COLUMN_PREFIX + "item", row -> row.cell(itemColumn));
+        }
+        if (statusColumn != NONE) {
+            cellByOwnColumn.put(COLUMN_PREFIX + "status", row -> row.cell(statusColumn));
+        }
     }
 
     /** The column that the keys are derived from. */
@@ -204,36 +210,55 @@ final class MappedExport {
     }
 
     List<String> header() {
-        return Stream.concat(
-                        cellByOwnColumn.keySet().stream(),
-                        columns.names().stream().map(name -> COLUMN_PREFIX + name))
-                .toList();
+        return List.copyOf(cellByOwnColumn.keySet());
     }
 
     /** The row's cells under {@link #header}. */
     List<String> translate(CsvRow row) {
-        List<String> cells = new ArrayList<>();
-        cellByOwnColumn.values().forEach(cell -> cells.add(cell.apply(row)));
-        for (int i = 0; i < columns.names().size(); i++) {
-            cells.add(row.cell(i));
-        }
-        return cells;
+        return cellByOwnColumn.values().stream().map(cell -> cell.apply(row)).toList();
     }
 
-    /** Null if the row is to be refunded. */
+    /**
+     * Whether each row asks for money of its own. For example, two rows {@code ch_1,45.00} may be two tickets, or one payment that is listed
+     * twice. Nothing in the file says which, so neither row may be skipped.
+     */
+    boolean hasAmountPerRow() {
+        return amountColumn != NONE;
+    }
+
+    /** Null if the row is to be refunded, or to be refused. */
     @Nullable
     String whyLeftOut(CsvRow row) {
+        return hasWantedStatus(row) || lacksStatus(row)
+                ? null
+                : columns.names().get(statusColumn) + ": " + ExportColumns.statusWord(row.cell(statusColumn));
+    }
+
+    private boolean hasWantedStatus(CsvRow row) {
         if (statusColumn == NONE) {
-            return null;
+            return true;
         }
         String status = ExportColumns.statusWord(row.cell(statusColumn));
-        boolean isWanted = statuses.isEmpty() ? !ExportColumns.meansUnpaid(status) : statuses.contains(status);
-        return isWanted ? null : columns.names().get(statusColumn) + ": " + status;
+        return statuses.isEmpty() ? !ExportColumns.isLeftOutByDefault(status) : statuses.contains(status);
+    }
+
+    /** Shopify fills in the status only in an order's first row. The further rows are tickets, which may be owed. */
+    private boolean lacksStatus(CsvRow row) {
+        return !hasWantedStatus(row)
+                && row.cell(statusColumn).isEmpty()
+                && (itemColumn != NONE
+                        || (amountColumn != NONE && !row.cell(amountColumn).isEmpty()));
     }
 
     /** Why the row can have no key; null if it can. Its other values are judged after the translation. */
     @Nullable
     InvalidValueException errorOf(CsvRow row) {
+        if (lacksStatus(row)) {
+            return new InvalidValueException(
+                    LineError.STATUS_EMPTY,
+                    columns.names().get(statusColumn)
+                            + ": the cell is empty; copy the order's status into each of its rows, and upload the export again");
+        }
         for (int column : new int[] {idColumn(), itemColumn}) {
             if (column != NONE && row.cell(column).isEmpty()) {
                 return new InvalidValueException(

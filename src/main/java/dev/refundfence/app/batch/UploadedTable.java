@@ -6,12 +6,14 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 
 /** A temporary copy of an uploaded table as CSV, whether it came as CSV or from Excel. Its first bytes say which, not its name. Not thread-safe. */
 final class UploadedTable implements Closeable {
     private static final String ZIP = "PK\3\4";
     // Excel before 2007, and any workbook with a password.
     private static final String COMPOUND_FILE = "\u00d0\u00cf\u0011\u00e0";
+    private static final Duration WAIT_FOR_OTHER_WORKBOOKS = Duration.ofSeconds(30);
 
     private UploadedFile file = new UploadedFile();
     private String sha256 = "";
@@ -33,7 +35,7 @@ final class UploadedTable implements Closeable {
         if (start.equals(ZIP)) {
             try (UploadedFile workbook = file) {
                 file = new UploadedFile();
-                fill(into -> ExcelFile.convertToCsv(workbook, into));
+                fill(into -> ExcelFile.convertToCsv(workbook, into, WAIT_FOR_OTHER_WORKBOOKS));
             }
         }
     }

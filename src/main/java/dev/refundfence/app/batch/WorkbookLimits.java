@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -30,7 +31,10 @@ final class WorkbookLimits {
     static final int MAX_ROW_BYTES = 256 << 10;
 
     private static final int MAX_PARTS = 1_000;
+    private static final int MAX_SHEETS = 100;
     private static final long MAX_UNPACKED_BYTES = 1L << 30;
+    // Excel used to begin a workbook with three sheets.
+    private static final long MAX_BYTES_OF_ALL_SHEETS = 3 * MAX_UNPACKED_BYTES;
     // These texts take about 120 MB of memory at most.
     private static final long MAX_SHARED_TEXT_BYTES = 48L << 20;
     private static final int MAX_SHARED_TEXTS = 1_200_000;
@@ -52,6 +56,7 @@ final class WorkbookLimits {
     // Since the last row, shared text or other element. The parser reads a few KiB ahead, which is exact enough.
     private long pendingBytes;
     private long unpackedBytes;
+    private long largestPartBytes;
     private long sharedTextBytes;
     private long otherBytes;
     private int sharedTexts;
@@ -82,6 +87,21 @@ final class WorkbookLimits {
         return hasFormats;
     }
 
+    /**
+     * Throws a {@link RefusedFileException} if reading all these sheets could take too long. Sheets with different ids can still name the same
+     * part, so each counts as the largest part.
+     */
+    void checkSheets(List<String> ids) {
+        if (ids.size() > MAX_SHEETS
+                || ids.stream().distinct().count() < ids.size()
+                || ids.size() * largestPartBytes > MAX_BYTES_OF_ALL_SHEETS) {
+            throw new RefusedFileException(
+                    BatchProblem.FILE_UNREADABLE,
+                    1,
+                    "the workbook has too many sheets, or repeats one; save only the sheet with the refunds");
+        }
+    }
+
     // Opening a zip file loads its whole directory, so its entries are counted in the raw bytes first.
     private static long countDirectoryEntries(Path file) throws IOException {
         long entries = 0;
@@ -103,6 +123,7 @@ final class WorkbookLimits {
         isXml = true;
         pendingBytes = 0;
         rowsOfPart = 0;
+        long bytesBefore = unpackedBytes;
         var checked = new CheckedInputStream(bytes, new CRC32());
         InputStream counted = new FilterInputStream(checked) {
             @Override
@@ -125,6 +146,7 @@ final class WorkbookLimits {
             isXml = false;
         }
         counted.transferTo(OutputStream.nullOutputStream());
+        largestPartBytes = Math.max(largestPartBytes, unpackedBytes - bytesBefore);
         // Neither library compares the checksum, and a flipped bit may be another amount.
         if (checked.getChecksum().getValue() != expectedCrc) {
             throw new IOException("a part's checksum is wrong");

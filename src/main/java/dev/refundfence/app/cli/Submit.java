@@ -94,7 +94,10 @@ final class Submit implements Callable<Integer> {
                     + " --map amount=all --map occasion=festival.")
     private Map<String, String> mapping = new LinkedHashMap<>();
 
-    @Option(names = "--result", paramLabel = "FILE", description = "Where to save the result (FILE.result.csv).")
+    @Option(
+            names = "--result",
+            paramLabel = "FILE",
+            description = "Where to save the result (FILE.batch-N.result.csv).")
     private @Nullable Path resultFile;
 
     @Override
@@ -108,28 +111,26 @@ final class Submit implements Callable<Integer> {
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
         print("batch " + batch.path("id") + ": " + batch.path("lines") + " lines" + (isNew ? "" : ", uploaded before"));
-        if (!isNew && checkAgain) {
+        batch = awaitCheck(api, batch);
+        if (checkAgain && needsCheckAgain(batch)) {
             String path = "/batches/" + batch.path("id") + "/check-again";
-            batch = api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null)));
+            batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
             isNew = true;
-        } else if (!isNew && countWithOutcome(batch, "refused") > 0) {
+        } else if (!isNew && !checkAgain && countWithOutcome(batch, "refused") > 0) {
             print("its refusals are those of that upload; if their cause is mended, add --check-again");
         }
         if (batch.hasNonNull("source_id")) {
             print("batch " + batch.path("id") + " has the unpaid lines of batch " + batch.path("source_id"));
         }
 
-        batch = pollWhile(
-                api,
-                batch,
-                "checking",
-                now -> hasState(now, "checking"),
-                now -> now.path("checked_lines").asLong());
         if (hasState(batch, "checked")) {
             printPreview(api, batch);
             boolean mayStart = caller == null ? !batch.path("needs_approval").asBoolean() : !isNew;
             if (mayStart && confirmByOptionOrPrompt(batch)) {
                 batch = startUnlessApproverNeeded(api, batch);
+            } else if (!mayStart && batch.at("/preview/totals").isEmpty()) {
+                print("the batch has nothing to pay, and so nothing to approve");
+                return reportUnpaidLines(saveResult(api, batch));
             } else {
                 print(
                         mayStart
@@ -145,6 +146,27 @@ final class Submit implements Callable<Integer> {
                 Submit::isProgressingWithoutOperator,
                 now -> now.path("lines").asLong() - countWithOutcome(now, "waiting"));
         return reportAndSaveResult(api, batch);
+    }
+
+    private static JsonNode awaitCheck(ApiClient api, JsonNode batch) throws InterruptedException {
+        return pollWhile(
+                api,
+                batch,
+                "checking",
+                now -> hasState(now, "checking"),
+                now -> now.path("checked_lines").asLong());
+    }
+
+    /**
+     * False for what an earlier run with {@code --check-again} has made, so that an approver's run does not replace the waiting preview. The
+     * file of an ended batch gives a new preview, which refuses the keys that have ended unpaid. Only checking that again gives successor keys.
+     */
+    private static boolean needsCheckAgain(JsonNode batch) {
+        if (batch.hasNonNull("source_id") && !batch.hasNonNull("ended_at")) {
+            return false;
+        }
+        return !hasState(batch, "checked")
+                || batch.at("/preview/verdicts/refused").asLong() > 0;
     }
 
     private Reply upload(ApiClient api, InputFile input) throws IOException {
@@ -244,6 +266,12 @@ final class Submit implements Callable<Integer> {
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));
+        long duplicates = preview.at("/verdicts/duplicate").asLong();
+        if (duplicates > 0 && !mapping.isEmpty()) {
+            print("EACH PAYMENT OR ITEM IS REFUNDED ONCE; lines that repeat one and are skipped: " + duplicates);
+            print("  if each line is a ticket, do not start this batch: give the ticket's amount, and add"
+                    + " --map item_column=NAME with the column that tells the tickets apart");
+        }
         printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
         printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
         printLinesWithVerdict(api, batch, "looks_repeated", "lines that look repeated");
@@ -316,25 +344,19 @@ final class Submit implements Callable<Integer> {
             return ExitStatus.FAILURE;
         }
         Path saved = saveResult(api, batch);
-        print("result: " + saved);
-        if (!batch.hasNonNull("ended_at")) {
-            return ExitStatus.NEEDS_OPERATOR;
-        }
-        // A line is skipped if an earlier refund has its idempotency key. Only the result file shows whether that
-        // refund has succeeded, so paid lines are counted there and not in the batch's outcome counts.
-        long unpaid = batch.path("lines").asLong()
-                - batch.at("/preview/verdicts/left_out").asLong()
-                - countSucceededLines(saved);
+        return batch.hasNonNull("ended_at") ? reportUnpaidLines(saved) : ExitStatus.NEEDS_OPERATOR;
+    }
+
+    private int reportUnpaidLines(Path result) throws IOException {
+        long unpaid = countUnpaidLines(result);
         print(unpaid == 0 ? "every line is paid" : "lines not paid: " + unpaid + "; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
     private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
-        Path target = resultFile != null
-                ? resultFile
-                : Path.of((file.equals("-") ? "batch-" + batch.path("id") : file.replaceFirst("(?i)\\.(csv|xlsx)$", ""))
-                        + (batch.hasNonNull("source_id") ? ".batch-" + batch.path("id") : "")
-                        + ".result.csv");
+        // The same file can become several batches, and none may replace the result of another.
+        String prefix = file.equals("-") ? "" : file.replaceFirst("(?i)\\.(csv|xlsx)$", "") + ".";
+        Path target = resultFile != null ? resultFile : Path.of(prefix + "batch-" + batch.path("id") + ".result.csv");
         Path part = target.resolveSibling(target.getFileName() + ".part");
         try {
             Files.write(part, new byte[0]);
@@ -346,18 +368,27 @@ final class Submit implements Callable<Integer> {
             if (!reply.isSuccess()) {
                 throw new RefusedException(reply.code() + ": " + reply.detail());
             }
-            return Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(part, target, StandardCopyOption.REPLACE_EXISTING);
+            print("result: " + target);
+            return target;
         } finally {
             Files.deleteIfExists(part);
         }
     }
 
-    private static long countSucceededLines(Path resultFile) throws IOException {
+    /**
+     * Only the result file shows whether the earlier refund of a known line has succeeded. A skipped line without a refund is not owed: it is
+     * left out, is refunded already, or repeats a line that is counted.
+     */
+    static long countUnpaidLines(Path resultFile) throws IOException {
         try (CsvFile csv = new CsvFile(TextFiles.open(resultFile))) {
             int state = csv.header().indexOf("refund_state");
+            int outcome = csv.header().indexOf("outcome");
             long lines = 0;
             for (CsvRow row = csv.next(); row != null; row = csv.next()) {
-                lines += row.cell(state).equals("succeeded") ? 1 : 0;
+                boolean isNotOwed =
+                        row.cell(outcome).equals("skipped") && row.cell(state).isEmpty();
+                lines += isNotOwed || row.cell(state).equals("succeeded") ? 0 : 1;
             }
             return lines;
         }

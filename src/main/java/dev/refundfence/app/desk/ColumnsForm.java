@@ -67,7 +67,7 @@ record ColumnsForm(
     }
 
     public boolean isTicked(ExportSummary.Status status) {
-        return hasSeenStatuses() ? statuses != null && statuses.contains(status.word()) : !status.meansUnpaid();
+        return hasSeenStatuses() ? statuses != null && statuses.contains(status.word()) : !status.isLeftOutByDefault();
     }
 
     ExportMapping toMapping() {

@@ -4,13 +4,23 @@ import static dev.refundfence.app.batch.Workbook.number;
 import static dev.refundfence.app.batch.Workbook.row;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.http.ProblemException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +121,38 @@ class ExcelFileTest {
         assertThat(refusal(withTexts("<si/>".repeat(1_200_001)))).contains(TOO_LARGE);
         assertThat(refusal(withTexts("<xf/>".repeat(2_000_000)))).contains(TOO_LARGE);
         assertThat(refusal(withTexts("<row><si/></row>"))).startsWith("file_unreadable");
+    }
+
+    @Test
+    void many_or_repeated_sheets_are_refused_before_any_is_read() throws IOException {
+        String many = IntStream.range(0, 101)
+                .mapToObj("<sheet r:id=\"s%d\"/>"::formatted)
+                .collect(joining());
+
+        for (String sheets : List.of(many, "<sheet r:id=\"a\"/><sheet r:id=\"a\"/>")) {
+            String xml = "<workbook xmlns:r=\"http://schemas.openxmlformats.org/officeDocument/2006/relationships\">"
+                    + "<sheets>" + sheets + "</sheets></workbook>";
+            assertThat(refusal(new Workbook(HEADER, GOOD).with("xl/workbook.xml", xml)))
+                    .contains("too many sheets");
+        }
+    }
+
+    @Test
+    void a_workbook_does_not_wait_for_ever_while_another_is_read() throws IOException {
+        try (var upload = new UploadedFile()) {
+            upload.receive(new ByteArrayInputStream(new Workbook(HEADER, GOOD).bytes()), 1 << 20);
+            List<Throwable> meanwhile = new ArrayList<>();
+            var output = new ByteArrayOutputStream() {
+                @Override
+                public void flush() {
+                    meanwhile.add(catchThrowable(() -> ExcelFile.convertToCsv(upload, this, Duration.ZERO)));
+                }
+            };
+
+            ExcelFile.convertToCsv(upload, output, Duration.ofMinutes(1));
+
+            assertThat(meanwhile).singleElement().isInstanceOf(ProblemException.class);
+        }
     }
 
     @Test

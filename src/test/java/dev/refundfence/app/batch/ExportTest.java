@@ -1,5 +1,6 @@
 package dev.refundfence.app.batch;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.app.batch.ExportSummary.Guess;
 import dev.refundfence.app.batch.ExportSummary.Status;
+import dev.refundfence.core.Caller;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
@@ -43,6 +45,52 @@ class ExportTest {
                         "ch_1a all", "ch_1b all", "Status: requires payment method", "Status: partially refunded");
         assertThat(read(ATTEMPTS, ALL + "&status_column="))
                 .containsExactly("ch_1a all", "ch_1b all", "payment_invalid", "ch_3 all");
+    }
+
+    @Test
+    void money_that_has_gone_back_is_not_refunded_again_by_default() throws IOException {
+        assertThat(read("id,Status\nch_1,Refunded\nch_2,charged_back\nch_3,Reversed\nch_4,partially_refunded\n", ALL))
+                .containsExactly("Status: refunded", "Status: charged back", "Status: reversed", "ch_4 all");
+    }
+
+    @Test
+    void a_further_ticket_without_a_status_is_refused_and_not_left_out() throws IOException {
+        String order = "id,Ticket,Price,Total,Status\nch_1,1,20,40,paid\nch_1,2,20,,\n";
+        String tickets = STRIPE + "&currency=EUR&amount=20&item_column=Ticket";
+
+        for (String query :
+                List.of(tickets, tickets + "&statuses=paid", STRIPE + "&currency=EUR&amount_column=Price")) {
+            assertThat(read(order, query)).containsExactly("ch_1 20.00 EUR", "status_empty");
+        }
+        assertThat(read(order, tickets + "&statuses=paid,empty")).containsExactly("ch_1 20.00 EUR", "ch_1 20.00 EUR");
+        assertThat(read(order, STRIPE + "&currency=EUR&amount_column=Total"))
+                .containsExactly("ch_1 40.00 EUR", "Status: empty");
+    }
+
+    @Test
+    void a_column_that_is_not_read_is_not_stored_and_refuses_nothing() throws IOException {
+        byte[] file = ("id,Name,Note,Status\nch_1,Zo\u00eb," + "x".repeat(9_000) + ",Failed\n").getBytes(ISO_8859_1);
+
+        assertThat(Exports.parse(file, ALL).getFirst().cells())
+                .containsExactly("", "stripe", "ch_1", "all", "", "Festival 2026", "2", "Failed");
+        assertThatThrownBy(() -> Exports.parse(file, STRIPE + "&amount=20&currency=EUR&item_column=Name"))
+                .hasFieldOrPropertyWithValue("code", BatchProblem.FILE_UNREADABLE);
+        assertThat(summary("id,Name\nch_1,Zo\ufffd\n").lines()).isOne();
+    }
+
+    @Test
+    void a_row_with_its_own_amount_is_never_skipped_as_a_duplicate() throws IOException {
+        byte[] file = "id,Amount,Currency\nch_1,45.00,eur\n".getBytes(UTF_8);
+        String result = "operation_key,payment_id,amount,currency,code\nk,p,45.00,EUR,key_repeated\nl,p,45.00,EUR,\n";
+
+        assertThat(Exports.parse(file, FROM_COLUMN)).extracting("needsOwnKey").containsExactly(true);
+        assertThat(Exports.parse(file, ALL)).extracting("needsOwnKey").containsExactly(false);
+        try (var csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(result.getBytes(UTF_8))))) {
+            assertThat(new BatchFileParser(csv, new Caller("shop"), null))
+                    .toIterable()
+                    .extracting("needsOwnKey")
+                    .containsExactly(true, false);
+        }
     }
 
     @Test
@@ -151,7 +199,7 @@ class ExportTest {
     void the_summary_recognises_the_usual_exports() throws IOException {
         assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR"));
         assertThat(summary(ATTEMPTS).statuses())
-                .extracting(Status::asWritten, Status::meansUnpaid)
+                .extracting(Status::asWritten, Status::isLeftOutByDefault)
                 .startsWith(tuple("Failed", true), tuple("Paid", false));
         assertThat(summary("Psp Reference,Main Amount,Main Currency\nQFQTPCQ8HXSKGK82,5,EUR\nX,5,GBP\n")
                         .guess())

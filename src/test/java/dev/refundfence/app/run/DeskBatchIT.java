@@ -159,9 +159,9 @@ class DeskBatchIT {
             awaitText(ann.press("Approve and send €540.00"), "Finished");
             List<String> result = bob.open(page).download("Download the result");
             assertThat(result)
-                    .filteredOn(
-                            line -> line.contains("@example.com") && line.contains(",paid,succeeded,45.00,45.00,EUR,"))
+                    .filteredOn(line -> line.contains(",paid,succeeded,45.00,45.00,EUR,"))
                     .hasSize(12);
+            assertThat(result).noneMatch(line -> line.contains("@example.com"));
             assertThat(result.get(1)).contains(",skipped,").endsWith("Status: failed");
 
             uploadExport(ann, rows.reversed())

@@ -9,9 +9,7 @@ import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -70,15 +68,15 @@ class SubmitIT {
         killOnceStarted(file, batch.lines());
         shop.allowSends(true);
 
+        // This run finds the batch, or makes a new one if that has ended already.
         assertThat(refunds("submit", "--yes", "--pay-repeats", file))
-                .contains("uploaded before", "finished: " + accepted + " paid, " + batch.refused() + " refused")
+                .contains("lines not paid: " + batch.refused() + ";")
                 .endsWith("exit 1");
         assertThat(moved(batch)).isEqualTo(accepted);
 
-        // A new export has other bytes, and so is a new batch.
-        Files.writeString(file, "\n", StandardOpenOption.APPEND);
+        // The batch has ended with refused lines, so the same file is now a new batch.
         assertThat(refunds("submit", "--yes", "--pay-repeats", file))
-                .contains(accepted + " skipped")
+                .contains(accepted + " skipped", "lines not paid: " + batch.refused() + ";")
                 .doesNotContain("uploaded before");
         assertThat(shop.count("ready") + shop.count("running")).isZero();
         assertThat(moved(batch)).isEqualTo(accepted);

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class UploadedFilesIT {
                 .contains("uploaded before", "finished: 2 paid, 1 refused")
                 .endsWith("exit 1");
 
-        String result = Files.readString(folder.resolve("refunds.result.csv"));
+        String result = Files.readString(folder.resolve("refunds.batch-" + id(paid) + ".result.csv"));
         assertThat(result)
                 .contains(";all;'=1+1;EUR;paid;succeeded;45,00;45,00;EUR;re_", ";late,'=2+2;", ";EUR;refused;");
         Files.writeString(file, result.replace(";1.500;", ";1,50;"));
@@ -94,6 +95,41 @@ class UploadedFilesIT {
     }
 
     @Test
+    void check_again_after_the_end_keeps_the_earlier_result_and_its_own_waiting_preview() throws IOException {
+        Path file =
+                file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
+        String first = refunds("submit", "--yes", file);
+        Path result = folder.resolve("refunds.batch-" + id(first) + ".result.csv");
+        String saved = Files.readString(result);
+        assertThat(first).contains("lines not paid: 2");
+        SharedStack.STRIPE.capture("pi_again_3", 4_500, "eur");
+
+        String preview = refunds("submit", "--check-again", file);
+        String started = refunds("submit", "--check-again", "--yes", file);
+
+        assertThat(preview).contains("batch " + id(started) + " has the unpaid lines");
+        assertThat(started).contains("batch " + id(started) + " has the unpaid lines", "finished: 1 paid, 1 refused");
+        assertThat(result).hasContent(saved);
+    }
+
+    @Test
+    void tickets_of_one_payment_are_not_skipped_in_silence() throws IOException {
+        SharedStack.STRIPE.capture("pi_tickets", 9_000, "eur");
+        Path export = Files.writeString(folder.resolve("tickets.csv"), "id,Price\npi_tickets,45\npi_tickets,45\n");
+        Function<String, String> preview = amount -> refunds(
+                "submit",
+                "--map=provider=stripe",
+                "--map=provider_payment_id_column=id",
+                "--map=currency=EUR",
+                "--map=occasion=Tickets",
+                amount,
+                export);
+
+        assertThat(preview.apply("--map=amount_column=Price")).contains("2 refused", "key_repeated", "item_column");
+        assertThat(preview.apply("--map=amount=45")).contains("1 duplicate", "REFUNDED ONCE");
+    }
+
+    @Test
     void exports_of_the_same_payments_pay_once_in_any_order_format_and_form_of_id() throws IOException {
         List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
         String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
@@ -104,18 +140,19 @@ class UploadedFilesIT {
                 ch_export_2,80.00,pi_export_2,Paid
                 """.formatted(declined));
 
-        assertThat(refunds(
-                        "submit",
-                        "--yes",
-                        "--map=provider=stripe",
-                        "--map=provider_payment_id_column=id",
-                        "--map=amount=20.00",
-                        "--map=currency=EUR",
-                        "--map=occasion=Late show",
-                        export))
+        String paid = refunds(
+                "submit",
+                "--yes",
+                "--map=provider=stripe",
+                "--map=provider_payment_id_column=id",
+                "--map=amount=20.00",
+                "--map=currency=EUR",
+                "--map=occasion=Late show",
+                export);
+        assertThat(paid)
                 .contains("40.00 EUR in 2 refunds", "every line is paid")
                 .endsWith("exit 0");
-        assertThat(refunds("submit", "--yes", folder.resolve("export.result.csv")))
+        assertThat(refunds("submit", "--yes", folder.resolve("export.batch-" + id(paid) + ".result.csv")))
                 .contains("2 known, 1 left_out", "every line is paid");
 
         byte[] workbook = new Workbook(

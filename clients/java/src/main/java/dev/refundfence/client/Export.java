@@ -78,7 +78,7 @@ public final class Export {
 
     /**
      * Leaves out every line that has none of these statuses in the column. By default, a column named Status is read, and what it calls
-     * failed, cancelled or otherwise unpaid is left out. That also holds for {@code column} if no status is given. An empty name reads none.
+     * failed, cancelled, refunded or the like is left out. That also holds for {@code column} if no status is given. An empty name reads none.
      */
     public Export statuses(String column, String... toRefund) {
         return with("status_column", column).with("statuses", String.join(",", toRefund));

@@ -276,7 +276,7 @@ final class BatchCheck {
             CheckedLine.markRefused(
                     verdict,
                     LineResult.KEY_REPEATED,
-                    "operation_key: another line has this key with other values; give each refund its own key (in an export, name the column for tickets or items), or delete the wrong line");
+                    "operation_key: another line has this key, and may be another refund; give each refund its own key (in an export, name the column for tickets or items as item_column), or delete the wrong line");
         } else if (!firstLineOfEachVariant.contains(line.getLine())) {
             verdict.setVerdict(LineVerdict.DUPLICATE);
             verdict.setMessage("operation_key: an earlier line has the same key and values, so this one is skipped");

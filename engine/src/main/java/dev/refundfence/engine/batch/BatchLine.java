@@ -14,7 +14,16 @@ public sealed interface BatchLine {
     /** The line's cells as they were uploaded, for the result file. */
     List<String> cells();
 
-    record Parsed(long number, List<String> cells, Request request) implements BatchLine {}
+    /**
+     * A line that asks for a refund.
+     *
+     * @param needsOwnKey whether another line with the same key and values gets both refused; otherwise the later one is skipped
+     */
+    record Parsed(long number, List<String> cells, Request request, boolean needsOwnKey) implements BatchLine {
+        public Parsed(long number, List<String> cells, Request request) {
+            this(number, cells, request, false);
+        }
+    }
 
     /** A line of an export that asks for no refund, such as a failed attempt to pay. {@code message} says why. */
     record LeftOut(long number, List<String> cells, String message) implements BatchLine {}

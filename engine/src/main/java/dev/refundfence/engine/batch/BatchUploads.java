@@ -148,7 +148,8 @@ public record BatchUploads(Transactions transactions) {
                 }
                 row.setOperationKey(request.key().value());
                 row.setRequest(BatchRows.toJson(request));
-                row.setFingerprint(fingerprint(request));
+                // The check refuses all lines of a key that has several fingerprints.
+                row.setFingerprint(parsed.needsOwnKey() ? "line " + position : fingerprint(request));
             }
             case BatchLine.LeftOut leftOut -> {
                 row.setErrorCode(LineVerdict.LEFT_OUT.word());

@@ -36,7 +36,7 @@ public record LineResult(
         @Nullable String message,
         @Nullable RefundState state,
         @Nullable String providerRefundId) {
-    /** The code of a line whose key is also on another line, with other values. */
+    /** The code of a line whose key is also on another line, which may be another refund. */
     public static final String KEY_REPEATED = "key_repeated";
 
     /** The code of a line whose key already names a refund of another payment or amount. */

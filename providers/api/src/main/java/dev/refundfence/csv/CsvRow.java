@@ -41,11 +41,6 @@ public final class CsvRow {
         return error;
     }
 
-    /** Whether the row has bytes that are invalid in the file's encoding. */
-    public boolean isUndecodable() {
-        return cells.stream().anyMatch(TextFiles::isUndecodable);
-    }
-
     /** Returns the field; empty if the column is missing. */
     public String text(String name) {
         if (error != null) {
