@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.BindParam;
  * @param itemColumn The column that tells apart the lines of one payment, such as a ticket's number. Without it, each payment is refunded once.
  * @param statusColumn The column with the payment's status. The default is the column named Status, or similar. Give it empty for none.
  * @param statuses The statuses to refund, separated by commas; other lines are left out. The default is all but empty ones and those that mean
- *     unpaid, such as Failed, Refused or Cancelled.
+ *     unpaid or paid back, such as Failed, Cancelled or Refunded.
  * @param reason The reason of every refund. Some providers show it to the customer.
  */
 public record ExportMapping(

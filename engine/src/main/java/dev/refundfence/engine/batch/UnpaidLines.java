@@ -19,6 +19,7 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -200,10 +201,16 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
         Map<String, RefundJobsRecord> refunds = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
         Set<String> corrected = readKeysInLaterBatches(batch, keys);
+        Map<Long, Instant> handledAt = readHandledAt(refunds.values());
         List<Unpaid> unpaid = new ArrayList<>();
         for (CheckedLine line : lines) {
             RefundJobsRecord refund = refunds.get(line.key());
-            if (!line.verdict().mayBeOwed() || corrected.contains(line.key()) || isHandled(batch, refund)) {
+            if (!line.verdict().mayBeOwed()
+                    || corrected.contains(line.key())
+                    || isHandled(batch.getHandledAt(), refund)
+                    || (refund != null
+                            && SuccessorKeys.hasEndedUnpaid(refund)
+                            && isHandled(handledAt.get(refund.getBatchId()), refund))) {
                 continue;
             }
             if (refund == null || SuccessorKeys.hasEndedUnpaid(refund)) {
@@ -228,10 +235,22 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 .fetch(BATCH_LINES.OPERATION_KEY));
     }
 
+    /** By the id of each refund's own batch, when that was marked as handled. The same key may have come again in another file. */
+    private Map<Long, Instant> readHandledAt(Collection<RefundJobsRecord> refunds) {
+        List<Long> ids = refunds.stream()
+                .flatMap(refund -> Stream.ofNullable(refund.getBatchId()))
+                .distinct()
+                .toList();
+        return sql.select(BATCHES.ID, BATCHES.HANDLED_AT)
+                .from(BATCHES)
+                .where(BATCHES.ID.in(ids))
+                .fetchMap(BATCHES.ID, BATCHES.HANDLED_AT);
+    }
+
     /** Operators may have paid a line that they have marked as handled. Only a refund that has ended since then is news. */
-    private static boolean isHandled(BatchesRecord batch, @Nullable RefundJobsRecord refund) {
+    private static boolean isHandled(@Nullable Instant handledAt, @Nullable RefundJobsRecord refund) {
         Instant endedAt = refund == null ? null : refund.getClosedAt();
-        return batch.getHandledAt() != null && (endedAt == null || endedAt.isBefore(batch.getHandledAt()));
+        return handledAt != null && (endedAt == null || endedAt.isBefore(handledAt));
     }
 
     /**

@@ -201,6 +201,15 @@ class UnpaidLinesTest {
     }
 
     @Test
+    void a_key_that_was_marked_as_handled_gets_no_successor_from_another_upload() {
+        shop.batches.markHandled(cancelledWithItsFirstLinesQueued(tickets(1)), "ann", 1, "paid by bank transfer");
+
+        long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), ANN);
+
+        assertThat(shop.batch(again).lines()).isZero();
+    }
+
+    @Test
     void lines_return_to_the_inbox_if_their_new_preview_is_cancelled() {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
 
