@@ -14,8 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -51,7 +51,7 @@ final class MappedExport {
     private final int itemColumn;
     private final int statusColumn;
     // Empty for the default.
-    private final SortedSet<String> statuses = new TreeSet<>();
+    private final NavigableSet<String> statuses = new TreeSet<>();
     private final Map<String, Function<CsvRow, String>> cellByOwnColumn = new LinkedHashMap<>();
 
     /** Throws a {@link RefusedFileException} if the mapping is incomplete, or does not fit the file. */

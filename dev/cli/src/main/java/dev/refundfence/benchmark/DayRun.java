@@ -74,6 +74,8 @@ final class DayRun {
             start();
             return awaitPaid(tickets, linesBeforeSale);
         });
+        // A single refund that met the sale's 429s would show the sale's wait, and not the batch's.
+        Wait.until("the single refunds have reached Stripe", 20, this::haveSinglesArrived);
         stripe.limits.shrinkTo(DayReport.SHARE_LEFT);
         Period sale = measure("others take most of the limit", false, () -> awaitPaid(tickets, tickets.size()));
         awaitEnd();
@@ -185,8 +187,11 @@ final class DayRun {
         Wait.until(
                 "the batch has ended, and the single refunds have reached Stripe",
                 POLL_MILLIS,
-                () -> status().hasEnded()
-                        && stripe.paidAtNanoTime().keySet().containsAll(singleRequestedAtNanoTime.keySet()));
+                () -> status().hasEnded() && haveSinglesArrived());
+    }
+
+    private boolean haveSinglesArrived() {
+        return stripe.paidAtNanoTime().keySet().containsAll(singleRequestedAtNanoTime.keySet());
     }
 
     /** Requests the refund of a payment that has nothing to do with the export, and returns that payment. */
