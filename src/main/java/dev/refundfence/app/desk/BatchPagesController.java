@@ -118,8 +118,7 @@ class BatchPagesController {
     }
 
     private static String stateToken(Batch batch) {
-        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null) + "-"
-                + batch.unhandledLines();
+        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
     }
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {

@@ -115,10 +115,10 @@ class DeskBatchIT {
             assertThat(result).filteredOn(line -> line.contains(";refused;")).hasSize(3);
             assertThat(ann.follow("Find its refunds").text()).contains("€7,200.00", "81 refunds");
             assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
-            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no second one was made", "Finished");
 
-            String corrected = file.replace("<img src=x>", "festival-last");
-            awaitText(upload(ann, corrected.getBytes(UTF_8)), "1 refund for €12.50");
+            // The payment fair-77 is known by now, so the same file gets a new preview.
+            awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund for €12.50");
+            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no second one was made");
             assertThat(ann.text()).contains("Asked for before 81");
             assertThat(ann.follow("Cancel the batch")
                             .type("Reason", "paid by transfer")

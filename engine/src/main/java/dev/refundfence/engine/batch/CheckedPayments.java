@@ -153,10 +153,9 @@ final class CheckedPayments implements KnownPayments {
     @Nullable
     Repeat findRepeat(ProjectedPayment payment, long amountMinor, boolean isAll, BatchesRecord batch) {
         String paymentId = payment.row.getPaymentId();
-        // "All" has subtracted the money that has left.
-        if (!isAll
-                && (payment.hasPaidOrPendingAmountOf(amountMinor)
-                        || mayOtherMoneyHavePaid(payment, amountMinor, batch))) {
+        // "All" has subtracted the money that has left, so an equal amount means nothing.
+        if ((!isAll && payment.hasPaidOrPendingAmountOf(amountMinor))
+                || mayOtherMoneyHavePaid(payment, amountMinor, isAll, batch)) {
             return Repeat.MAY_BE_PAID;
         }
         if (linesOfOtherBatches.contains(new UnacceptedLine(paymentId, amountMinor))) {
@@ -168,11 +167,13 @@ final class CheckedPayments implements KnownPayments {
         return hasEarlierLine(paymentId, amountMinor) ? Repeat.REPEATS_LINE : null;
     }
 
-    private boolean mayOtherMoneyHavePaid(ProjectedPayment payment, long amountMinor, BatchesRecord batch) {
+    private boolean mayOtherMoneyHavePaid(
+            ProjectedPayment payment, long amountMinor, boolean isAll, BatchesRecord batch) {
         Instant firstAskedAt = firstAskedAt(payment, batch);
-        return payment.books != null
-                && new SeenMoney(payment.books, batchId, batch.getCreatedAt())
-                        .mayHavePaid(amountMinor, batch.getUploadedBy() != null, firstAskedAt);
+        return payment.books == null
+                ? firstAskedAt != null && payment.row.getOutsideMinor() > 0
+                : new SeenMoney(payment.books, batchId, batch.getCreatedAt())
+                        .mayHavePaid(amountMinor, isAll, batch.getUploadedBy() != null, firstAskedAt);
     }
 
     /** Whether an earlier payable line of this batch has this payment and amount. */

@@ -223,6 +223,7 @@ final class BatchFiles {
                 FileLine line = file.lines.get(shown.line() - 1);
                 if (line.shown == null) {
                     line.shown = shown;
+                    requireWholePaymentGoneIfSkipped(line);
                     line.moneyAtCheck = otherMoney(file, line);
                     truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
                 }
@@ -408,6 +409,15 @@ final class BatchFiles {
         }
     }
 
+    private void requireWholePaymentGoneIfSkipped(FileLine line) {
+        int payment = line.payment();
+        if (line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
+                && knowledge.mostGone(payment) < truth.captured[payment]
+                && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
+            violations.add("M14 a line is skipped as already refunded although money is left", line.key);
+        }
+    }
+
     /** That file is judged for the line instead. */
     private boolean isInLaterFile(File file, FileLine line) {
         return files(later -> later.isStarted && later.id > file.id).stream()
@@ -417,8 +427,9 @@ final class BatchFiles {
 
     /** Whether every request under the line's key and its successors was refused or has failed. */
     private boolean isLeftUnpaid(FileLine line) {
-        return truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
-                .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
+        return line.shown.verdict() != LineVerdict.ALREADY_REFUNDED
+                && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
+                        .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
     }
 
     private List<File> files(Predicate<File> which) {

@@ -53,8 +53,8 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
      *
      * @param firstAskedAt see {@link PaymentBooks.InBatch#firstAskedAt}
      */
-    public boolean mayHavePaid(long amountMinor, boolean byOperator, @Nullable Instant firstAskedAt) {
-        Refund line = unsentLine(amountMinor, byOperator, firstAskedAt);
+    public boolean mayHavePaid(long amountMinor, boolean isAll, boolean byOperator, @Nullable Instant firstAskedAt) {
+        Refund line = unsentLine(amountMinor, isAll, byOperator, firstAskedAt);
         PaymentBooks withLine = books.with(line);
         Instant first = withLine.firstRequestedAt(line);
         SameDebt sameDebt = withLine.sameDebt(line);
@@ -70,7 +70,7 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
     }
 
     /** The refund that the line would become. It is newer than all others, and its approver is shown those. */
-    private Refund unsentLine(long amountMinor, boolean byOperator, @Nullable Instant firstAskedAt) {
+    private Refund unsentLine(long amountMinor, boolean isAll, boolean byOperator, @Nullable Instant firstAskedAt) {
         long id = Long.MAX_VALUE;
         var batch = new PaymentBooks.InBatch(batchId, uploadedAt, firstAskedAt, null);
         return new Refund(
@@ -90,7 +90,7 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
                 false,
                 null,
                 batch,
-                false,
+                isAll,
                 false);
     }
 
