@@ -14,6 +14,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.scenarios.DashboardProvider;
+import dev.refundfence.engine.schema.Tables;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.Dispute;
@@ -132,6 +133,8 @@ class BatchReadsTest {
         assertThat(shop.lines(id))
                 .extracting(LineResult::amount, LineResult::outcome, LineResult::code)
                 .containsExactly(tuple(euros(7_500), LineResult.Outcome.PAID, null));
+        Integer cases = shop.store.transactions.read(sql -> sql.fetchCount(Tables.CASES));
+        assertThat(cases).isZero();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.refundfence.engine.books.rules;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.types.OutflowKind;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What "all that is left" of a payment means, for a single request and for a batch's line (docs/how-to/http-api.md). For example, of
@@ -55,6 +56,7 @@ public final class AllThatIsLeft {
             return List.of();
         }
         List<Outflow> older = books.outflows().stream()
+                .filter(outflow -> !Objects.equals(outflow.paysRefundId(), refund.id()))
                 .filter(outflow -> outflow.isConfirmed() && !outflow.isPending() && isOlder(outflow, refund))
                 .toList();
         long olderMinor = older.stream().mapToLong(books::countedMinor).reduce(0, Outflow::cappedSum);
