@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -199,7 +200,8 @@ final class ExcelFile {
             return number.toPlainString();
         }
         // Digits are lost, and the parser refuses this notation as an id and as an amount.
-        return number.scaleByPowerOfTen((int) (1 - wholeDigits)).toPlainString() + "E%+d".formatted(wholeDigits - 1);
+        return number.scaleByPowerOfTen((int) (1 - wholeDigits)).toPlainString()
+                + String.format(Locale.ROOT, "E%+d", wholeDigits - 1);
     }
 
     private boolean isDate(Cell cell) {

@@ -130,7 +130,7 @@ final class Submit implements Callable<Integer> {
                 batch = startUnlessApproverNeeded(api, batch);
             } else if (!mayStart && batch.at("/preview/totals").isEmpty()) {
                 print("the batch has nothing to pay, and so nothing to approve");
-                return reportUnpaidLines(saveResult(api, batch));
+                return reportUnpaidLines(batch, saveResult(api, batch));
             } else {
                 print(
                         mayStart
@@ -272,6 +272,8 @@ final class Submit implements Callable<Integer> {
             print("  if each line is a ticket, do not start this batch: give the ticket's amount, and add"
                     + " --map item_column=NAME with the column that tells the tickets apart");
         }
+        printLinesWithVerdict(
+                api, batch, "left_out", "lines left out for their status; --map statuses=... chooses others");
         printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
         printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
         printLinesWithVerdict(api, batch, "looks_repeated", "lines that look repeated");
@@ -344,11 +346,16 @@ final class Submit implements Callable<Integer> {
             return ExitStatus.FAILURE;
         }
         Path saved = saveResult(api, batch);
-        return batch.hasNonNull("ended_at") ? reportUnpaidLines(saved) : ExitStatus.NEEDS_OPERATOR;
+        return batch.hasNonNull("ended_at") ? reportUnpaidLines(batch, saved) : ExitStatus.NEEDS_OPERATOR;
     }
 
-    private int reportUnpaidLines(Path result) throws IOException {
+    private int reportUnpaidLines(JsonNode batch, Path result) throws IOException {
         long unpaid = countUnpaidLines(result);
+        long leftOut = batch.at("/preview/verdicts/left_out").asLong();
+        if (unpaid == 0 && leftOut > 0) {
+            print("lines left out for their status: " + leftOut + "; every other line is paid");
+            return leftOut == batch.path("lines").asLong() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
+        }
         print(unpaid == 0 ? "every line is paid" : "lines not paid: " + unpaid + "; the result says why");
         return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }

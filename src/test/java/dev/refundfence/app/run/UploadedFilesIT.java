@@ -150,10 +150,10 @@ class UploadedFilesIT {
                 "--map=occasion=Late show",
                 export);
         assertThat(paid)
-                .contains("40.00 EUR in 2 refunds", "every line is paid")
+                .contains("40.00 EUR in 2 refunds", "for their status: 1; every other line is paid")
                 .endsWith("exit 0");
         assertThat(refunds("submit", "--yes", folder.resolve("export.batch-" + id(paid) + ".result.csv")))
-                .contains("2 known, 1 left_out", "every line is paid");
+                .contains("2 known, 1 left_out", "every other line is paid");
 
         byte[] workbook = new Workbook(
                         Workbook.row(1, "PaymentIntent ID", "id"),

@@ -135,7 +135,13 @@ final class MassDemo {
     }
 
     void approve() {
-        await("the check", () -> tables.countBatchLinesDone(batchId, "checked_lines") == event.ticketCount);
+        // The check asks Stripe about each payment, so only a standstill may time out.
+        for (long checked = 0;
+                checked < event.ticketCount;
+                checked = tables.countBatchLinesDone(batchId, "checked_lines")) {
+            long before = checked;
+            await("the check", () -> tables.countBatchLinesDone(batchId, "checked_lines") > before);
+        }
         postAsApprover(
                 "/batches/" + batchId + "/start",
                 Map.of("digest", Objects.requireNonNull(readBatch().digest())));

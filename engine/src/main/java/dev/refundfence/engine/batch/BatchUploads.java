@@ -93,15 +93,20 @@ public record BatchUploads(Transactions transactions) {
     private boolean makeWayForNewCheck(long id) {
         return transactions.write(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
-            boolean hasUnpaidLines = new UnpaidLines(sql, row).hasRefusedLine()
-                    || Objects.requireNonNullElse(row.getCountedFailures(), 0) > 0;
+            var unpaid = new UnpaidLines(sql, row);
+            boolean hasUnpaidLines =
+                    unpaid.hasRefusedLine() || Objects.requireNonNullElse(row.getCountedFailures(), 0) > 0;
             boolean isEmptyPreview = row.getState() == BatchState.CHECKED && BatchRows.countPayableLines(row) == 0;
             if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
                 return false;
             }
+            // Such a line is probably paid, and a script that confirms all repeats must be safe to run again.
+            if (unpaid.hasLineSetAside()) {
+                return false;
+            }
             if (isEmptyPreview) {
                 BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
-                new UnpaidLines(sql, row).returnToSource();
+                unpaid.returnToSource();
             } else {
                 row.setSha256(null);
                 row.update();

@@ -68,13 +68,15 @@ public final class OccasionKeys {
     /**
      * Whether another derived key has refunded this payment for the same occasion and item, or is about to. For example, one export names a
      * payment by its charge ch_1, and the next by its payment intent pi_1. The keys differ, and only the check learns that the payment is
-     * the same. A key without an item stands for all items. False if {@code key} is not derived.
+     * the same. A key without an item stands for all items. False if {@code key} is not derived. A successor key may pay the rest of its own
+     * predecessor.
      */
     static boolean isRefundedUnderOtherKey(OperationKey key, PaymentBooks books) {
         return books.refunds().stream()
                 .filter(refund -> refund.isReportedToCallerAsPaid()
                         || refund.paidAnotherWay()
                         || !refund.state().isClosed())
+                .filter(refund -> !key.value().startsWith(SuccessorKeys.after(refund.operationKey())))
                 .anyMatch(refund -> haveSameOccasionAndItem(key.value(), refund.operationKey()));
     }
 

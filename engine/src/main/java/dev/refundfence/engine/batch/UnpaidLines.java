@@ -84,6 +84,14 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED));
     }
 
+    boolean hasLineSetAside() {
+        return sql.fetchExists(
+                BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"),
+                BATCH_VERDICTS.BATCH_ID.eq(row.getId()),
+                BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED),
+                BATCH_VERDICTS.CODE.eq(LineResult.PAYMENT_CHANGED));
+    }
+
     /** This batch may be their corrected file. Only older rows are locked, so two batches never wait for each other. */
     private void recountEarlierBatches() {
         List<Long> earlier = sql.select(BATCHES.ID)
@@ -224,13 +232,19 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
         return unpaid;
     }
 
-    /** The newest started file that has a key answers for it. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50. */
+    /**
+     * The newest started file that has a key answers for it. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50. A
+     * file that has only skipped the key does not, because it would not notice if the key's refund failed later.
+     */
     private Set<String> readKeysInLaterBatches(BatchesRecord batch, List<String> keys) {
         return new HashSet<>(sql.selectDistinct(BATCH_LINES.OPERATION_KEY)
                 .from(BATCHES.forceIndex("ix_batches_caller"))
                 .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
+                .straightJoin(BATCH_VERDICTS.forceIndex("PRIMARY"))
+                .on(BATCH_VERDICTS.BATCH_ID.eq(BATCHES.ID), BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE))
                 .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.gt(batch.getId()))
+                .and(BATCH_VERDICTS.VERDICT.notIn(LineVerdict.KNOWN, LineVerdict.DUPLICATE))
                 .and(BATCHES.STARTED_AT.isNotNull())
                 .fetch(BATCH_LINES.OPERATION_KEY));
     }

@@ -168,9 +168,10 @@ class UnpaidLinesTest {
 
     @Test
     void a_customer_who_got_a_tenth_stays_in_the_inbox_and_gets_the_rest_of_all() {
-        shop.approved(List.of(carrying("a", "order-1", "debit-1", 1_000L)));
+        String key = new OccasionKeys("festival").keyOf(LEDGER, "debit-1", null).value();
+        shop.approved(List.of(carrying(key, "order-1", "debit-1", 1_000L)));
         shop.runAndSend();
-        List<BatchLine.Request> file = List.of(line("a", "order-1", null));
+        List<BatchLine.Request> file = List.of(line(key, "order-1", null));
         long corrected = shop.approved(file);
         shop.runAndSend();
         assertThat(shop.batch(corrected).unhandledLines()).isOne();
@@ -181,8 +182,8 @@ class UnpaidLinesTest {
 
         assertThat(shop.lines(again))
                 .extracting(LineResult::key, LineResult::amount, LineResult::outcome)
-                .containsExactly(tuple("a:again", new Money(9_000, "EUR"), PAID));
-        assertThat(shop.lines(shop.checked(ANN, List.of(line("a", "order-1", null), line("b", "order-1", 1L)))))
+                .containsExactly(tuple(key + ":again", new Money(9_000, "EUR"), PAID));
+        assertThat(shop.lines(shop.checked(ANN, List.of(line(key, "order-1", null), line("b", "order-1", 1L)))))
                 .extracting(LineResult::verdict)
                 .containsOnly(LineVerdict.ALREADY_REFUNDED);
     }
@@ -207,6 +208,31 @@ class UnpaidLinesTest {
         long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), ANN);
 
         assertThat(shop.batch(again).lines()).isZero();
+    }
+
+    @Test
+    void a_refund_that_fails_after_another_file_has_skipped_its_key_reaches_the_inbox() {
+        long first = shop.approved(tickets(1));
+        shop.runWithoutSends();
+        shop.approved(List.of(line("k-1", "order-1", 1_500L)));
+        shop.runWithoutSends();
+
+        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        shop.runWithoutSends();
+
+        assertThat(shop.batch(first).unhandledLines()).isOne();
+    }
+
+    @Test
+    void a_file_with_a_line_that_was_set_aside_keeps_its_batch() {
+        String payment = shop.store.payment();
+        List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));
+        long id = shop.approved(file);
+        shop.store.accepted(payment);
+        shop.runAndSend();
+
+        assertThat(shop.batch(id).endedAt()).isNotNull();
+        assertThat(shop.upload(ANN, file)).isEqualTo(id);
     }
 
     @Test
