@@ -115,6 +115,7 @@
     <!-- Reads uploaded Excel files. WorkbookLimits measures them first, with the zip and XML readers that it uses. -->
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <dependency><groupId>com.fasterxml</groupId><artifactId>aalto-xml</artifactId></dependency>
     <!-- The connection pool. -->
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>

@@ -6,6 +6,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
@@ -161,7 +162,8 @@ class DeskNewRefundIT {
         String colleagues = ask("order-8009", "30", "broken");
 
         assertThat(ann.press("Ask for this refund").text()).contains("balance has changed since the preview");
-        assertThat(shop.storedRefunds(colleagues)).isOne();
+        // Other classes wait until no refund is open.
+        assertThat(shop.refunds().cancel(colleagues)).isEqualTo(Cancellation.CANCELLED);
     }
 
     /** Returns the operation key. */

@@ -107,10 +107,8 @@ class RefusalReasonsIT {
                         .status())
                 .isEqualTo(201);
 
-        SHOP.await(
-                "the send",
-                "right-reference",
-                () -> !scene.fake().paidOrPendingAmounts(right).isEmpty());
+        new RefusalScene(SHOP, "adyen", "right-reference", right, 8_000, "EUR").deliverEvent(1);
+        SHOP.awaitState("right-reference", "succeeded");
         assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
         assertThat(scene.moved()).isEmpty();
     }
