@@ -133,9 +133,19 @@ class AwayIT {
             checkWithoutTemporal();
         }
 
-        // The restarted server has none of the old workflows.
+        assertThat(identity()).isEqualTo(before);
+
+        // This server keeps nothing, not even its record of the database, and to lose that for two hours needs a
+        // person.
+        synchronized (watch) {
+            operators
+                    .owner()
+                    .sql("UPDATE heartbeats SET checked_at = at WHERE at > '2000-01-01'")
+                    .update();
+        }
         stack.temporal().restart();
         shop.awaitState("away-1", "succeeded");
+        watch.check();
         assertThat(shop.movedAtLedger("pay-away-1")).containsExactly(600L);
         assertThat(identity()).isEqualTo(before);
     }
