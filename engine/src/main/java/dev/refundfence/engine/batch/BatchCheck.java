@@ -21,6 +21,7 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegisterAnswer;
@@ -316,9 +317,10 @@ final class BatchCheck {
         Shown known = Objects.requireNonNullElse(shown, Shown.NOTHING);
         if (payment.books == null) {
             if (shown != null || asksForAll) {
-                long refunded =
-                        providers.payments().refundedMinor(PaymentTables.toPayment(payment.row), known, asksForAll);
-                payment.row.setOutsideMinor(Math.min(refunded, payment.row.getCapturedMinor()));
+                PaymentPreviews.Refunded refunded =
+                        providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
+                payment.row.setOutsideMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
+                payment.hasPendingRefund = refunded.mayComeBack();
             }
             return payment;
         }
@@ -356,6 +358,17 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.ALREADY_REFUNDED);
             verdict.setMessage(
                     "amount: the whole payment has gone back to the customer already, so this line is skipped");
+            return;
+        }
+        if (stored == null
+                && payment.hasPendingRefund
+                && (amountMinor == null || amountMinor > intake.mostThatIsAccepted(row))) {
+            verdict.setAmountMinor(amountMinor);
+            CheckedLine.markRefused(
+                    verdict,
+                    RefusalCode.BALANCE_UNDECIDED.word(),
+                    "amount: the provider shows a pending refund of the payment, which may still fail;"
+                            + " check this batch again when that refund has ended");
             return;
         }
         if (amountMinor == null) {

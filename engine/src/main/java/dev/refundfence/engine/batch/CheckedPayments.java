@@ -72,6 +72,8 @@ final class CheckedPayments implements KnownPayments {
         final @Nullable PaymentBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
         long earlierLinesMinor;
+        /** Whether the provider shows a pending refund of this unregistered payment. */
+        boolean hasPendingRefund;
 
         ProjectedPayment(PaymentsRecord row, @Nullable PaymentBooks books) {
             this.row = row;
@@ -89,8 +91,9 @@ final class CheckedPayments implements KnownPayments {
 
         /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
         boolean isWhollyRefunded() {
-            boolean isUndecided =
-                    books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row));
+            boolean isUndecided = books == null
+                    ? hasPendingRefund
+                    : AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row);
             return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
         }
 

@@ -62,6 +62,14 @@ public final class PaymentPreviews {
         }
     }
 
+    /**
+     * What has left an unregistered payment.
+     *
+     * @param minor what has gone back to the customer or is on its way, in minor units
+     * @param mayComeBack whether some of that is pending, and may still fail
+     */
+    public record Refunded(long minor, boolean mayComeBack) {}
+
     private final Registrations registrations;
     private final Executor requests;
 
@@ -160,17 +168,17 @@ public final class PaymentPreviews {
     }
 
     /**
-     * What has gone back to the customer of an unregistered payment, in minor units. Zero if its provider cannot say. Stores nothing.
+     * What has left an unregistered payment. Zero if its provider cannot say. Stores nothing.
      *
      * @param mustBeExact whether to refuse a payment whose refunds do not add up, because a line asks for all that is left
      */
-    public long refundedMinor(Payment payment, Shown shown, boolean mustBeExact) {
+    public Refunded refunded(Payment payment, Shown shown, boolean mustBeExact) {
         FoundPayment found = shown.paymentOrRefuse();
         if (found != null && found.refundedMinor() != null) {
-            return found.refundedMinor();
+            return new Refunded(found.refundedMinor(), false);
         }
         if (!isRead(payment, mustBeExact)) {
-            return 0;
+            return new Refunded(0, false);
         }
         ProviderGateway.PaymentResult result =
                 registrations.fetchOrRefuse(payment, List.of()).result();
@@ -183,21 +191,25 @@ public final class PaymentPreviews {
             throw captureDiffers(read.captured(), captured);
         }
         if (read.total() != null) {
-            return read.total().minor();
+            return new Refunded(read.total().minor(), read.total().pending());
         }
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(
                     RefusalCode.AMOUNT_INVALID,
                     "amount: " + payment.providerRef().provider() + " does not show how much is left; give the amount");
         }
-        Stream<Money> refunds = result.refunds().stream()
+        List<ReportedRefund> listed = result.refunds().stream()
                 .flatMap(event -> Stream.ofNullable(event.refund()))
+                .toList();
+        Stream<Money> refunds = listed.stream()
                 .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
                 .map(refund -> Objects.requireNonNullElse(refund.amount(), captured));
         Stream<Money> chargebacks = result.disputes().stream()
                 .filter(dispute -> dispute.status() == Dispute.Status.LOST)
                 .map(dispute -> Objects.requireNonNullElse(dispute.amount(), captured));
-        return Stream.concat(refunds, chargebacks).mapToLong(Money::minor).sum();
+        return new Refunded(
+                Stream.concat(refunds, chargebacks).mapToLong(Money::minor).sum(),
+                listed.stream().anyMatch(refund -> !refund.status().hasEnded()));
     }
 
     /**

@@ -23,6 +23,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,6 +45,7 @@ class BatchReadsTest {
     private final Map<String, Long> refunded = new HashMap<>();
     private final List<Dispute> disputes = new ArrayList<>();
     private final List<String> unanswered = new ArrayList<>();
+    private boolean isTotalSure = true;
     private long captured = 10_000;
     private Runnable beforeReply = () -> {};
 
@@ -60,7 +62,7 @@ class BatchReadsTest {
             if (!unanswered.isEmpty() && unanswered.remove(id)) {
                 throw new PaymentReadException(new NotSent("http_429"));
             }
-            return new FoundPayment(id, euros(captured), disputes.isEmpty() ? refunded.getOrDefault(id, 0L) : null);
+            return new FoundPayment(id, euros(captured), isTotalSure ? refunded.getOrDefault(id, 0L) : null);
         }
 
         @Override
@@ -110,8 +112,23 @@ class BatchReadsTest {
     }
 
     @Test
+    void a_pending_refund_of_an_unregistered_payment_settles_no_line() {
+        askProvider();
+        provider.make(null, 10_000).status = ReportedRefund.Status.PENDING;
+        isTotalSure = false;
+
+        long id = shop.checked(
+                ANN, List.of(carrying("all", "order-1", ACCOUNT, null), carrying("part", "order-1", ACCOUNT, 500L)));
+
+        assertThat(shop.lines(id))
+                .extracting(LineResult::code)
+                .containsExactly("balance_undecided", "balance_undecided");
+    }
+
+    @Test
     void all_leaves_out_a_lost_dispute() {
         askProvider();
+        isTotalSure = false;
         disputes.add(new Dispute("dp", List.of("debit-1"), Dispute.Status.LOST, euros(4_000), null));
 
         long id = shop.checked(ANN, List.of(carrying("all", "order-1", "debit-1", null)));

@@ -39,7 +39,7 @@ public class DashboardProvider implements ProviderGateway {
         final String id;
         final String key;
         public final long minor;
-        Status status = Status.SUCCEEDED;
+        public Status status = Status.SUCCEEDED;
         Instant madeBy;
 
         Refund(String id, String key, long minor) {

@@ -40,7 +40,7 @@ public interface ProviderGateway {
     /**
      * Fetches a payment from the provider by any form of its id alone. Called only if the contract sets {@code readsPayment}: when a
      * caller registers a payment without an amount or with {@linkplain #isOtherFormOfId another form of the id}, before a refund is
-     * refused as too large, and for each line of a batch. So it should take one request.
+     * refused as too large, and for each line of a batch. So it should take one request for a payment without refunds.
      *
      * @param id untrusted text
      * @return null, without a request, if the provider finds no payment by its id alone
@@ -57,8 +57,8 @@ public interface ProviderGateway {
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
      * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
      *     Zero for an unpaid or failed payment, except at a provider without idempotency keys
-     * @param refundedMinor what has gone back to the customer or is on its way, in minor units. Null if the reply does not show that for
-     *     sure, as after a dispute; a batch's check then calls {@link #readPayment}
+     * @param refundedMinor what has gone back to the customer, in minor units. Null if that is not sure, as after a dispute or while a
+     *     refund is pending; a batch's check then calls {@link #readPayment}
      */
     record FoundPayment(
             String providerPaymentId,
@@ -73,7 +73,9 @@ public interface ProviderGateway {
         /** For a provider whose one reply also serves {@link #readPayment}. */
         public static FoundPayment of(String providerPaymentId, PaymentRead.Described shown) {
             RefundedTotal total = shown.total();
-            Long refunded = total == null || shown.capture() == Capture.ENDED ? null : Long.valueOf(total.minor());
+            Long refunded = total == null || total.pending() || shown.capture() == Capture.ENDED
+                    ? null
+                    : Long.valueOf(total.minor());
             return new FoundPayment(providerPaymentId, shown.captured(), refunded);
         }
     }

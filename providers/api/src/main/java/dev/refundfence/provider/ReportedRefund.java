@@ -52,6 +52,11 @@ public record ReportedRefund(
         /** The provider has given no status, or one that we do not know. */
         UNKNOWN;
 
+        /** Whether the provider has finished with the refund, one way or the other. */
+        public boolean hasEnded() {
+            return this == SUCCEEDED || this == FAILED;
+        }
+
         /** The inverse of {@link #word}. */
         public static Status of(String word) {
             return valueOf(word.toUpperCase(Locale.ROOT));

@@ -74,6 +74,16 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
+    void a_total_that_includes_a_pending_refund_is_not_sure(String name) throws Exception {
+        start(name);
+        fake.refundInDashboard(payment, PART.minor());
+        fake.setStatusOfAllRefunds(payment, "pending");
+
+        assertThat(gateway.findPayment(payment).refundedMinor()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "mollie"})
     void a_further_capture_raises_the_amount(String name) throws Exception {
         start(name);
         fake.captureFirstPart(payment, PART.minor(), WHOLE.minor(), WHOLE.currency());

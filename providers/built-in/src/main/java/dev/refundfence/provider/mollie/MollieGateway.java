@@ -143,7 +143,18 @@ final class MollieGateway extends HttpGateway {
         boolean wasChargedBack =
                 amountOrZero(payment, "amountChargedBack", captured).minor() > 0;
         long refunded = amountOrZero(payment, "amountRefunded", captured).minor();
-        return new FoundPayment(id, captured, wasChargedBack ? null : refunded);
+        boolean isSure = !wasChargedBack && (refunded == 0 || haveAllRefundsEnded(id));
+        return new FoundPayment(id, captured, isSure ? refunded : null);
+    }
+
+    /** {@code amountRefunded} includes pending refunds, which may still fail. Only the list shows them. */
+    private boolean haveAllRefundsEnded(String paymentId) throws PaymentReadException {
+        List<ProviderEvent> refunds = new ArrayList<>();
+        return fetchRefundsInto(paymentPath(paymentId), refunds)
+                && !refunds.isEmpty()
+                && refunds.stream()
+                        .allMatch(event -> event.refund() != null
+                                && event.refund().status().hasEnded());
     }
 
     @Override

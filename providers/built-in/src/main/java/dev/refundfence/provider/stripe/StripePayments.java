@@ -94,9 +94,9 @@ final class StripePayments {
         return new PaymentResult(read, refunds, payment.disputes);
     }
 
-    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request. */
+    /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a second if anything is refunded. */
     static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws PaymentReadException {
-        StripePayments payment = new StripePayments(id, get, 0);
+        StripePayments payment = new StripePayments(id, get, 1);
         StripeBody found = payment.fetchChargeOrIntent();
         if (!payment.isChargeOfIntent(found)) {
             return payment.toFoundPayment(id, found);
@@ -126,7 +126,18 @@ final class StripePayments {
                         && (refunded == 0 || charge.uncapturedAmount() == 0)
                 ? StripeAmounts.fromWire(refunded, captured.currency())
                 : null;
-        return new FoundPayment(storedId, captured, total == null ? null : total.minor());
+        boolean isSure = total != null && (total.minor() == 0 || haveAllRefundsEnded());
+        return new FoundPayment(storedId, captured, total != null && isSure ? total.minor() : null);
+    }
+
+    /** The refunded total includes pending refunds, which may still fail. Only the list shows them. */
+    private boolean haveAllRefundsEnded() throws PaymentReadException {
+        return fetchAndAddRefunds()
+                && !listedRefunds.isEmpty()
+                && listedRefunds.stream()
+                        .allMatch(item -> Objects.requireNonNull(item.parseRefund())
+                                .mappedStatus()
+                                .hasEnded());
     }
 
     /**
