@@ -195,7 +195,7 @@
             </path>
           </annotationProcessorPaths>
           <compilerArgs combine.children="append">
-            <arg>-Ajavadoc.packages=dev.refundfence.app.intake,dev.refundfence.app.batch,dev.refundfence.app.reviews,dev.refundfence.app.operator</arg>
+            <arg>-Ajavadoc.packages=dev.refundfence.app.intake,dev.refundfence.app.batch,dev.refundfence.app.operator</arg>
           </compilerArgs>
         </configuration>
       </plugin>

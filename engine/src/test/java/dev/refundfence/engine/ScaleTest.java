@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.books.outbox.Outbox;
+import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.PageCursor;
@@ -161,7 +161,7 @@ class ScaleTest {
     }
 
     private static Map<String, Runnable> periodicTasks(Transactions transactions) {
-        var outbox = new Outbox(transactions);
+        var outbox = new EventOutbox(transactions);
         Map<String, Runnable> tasks = new LinkedHashMap<>();
         tasks.put("gauges", new BacklogCounts(transactions)::read);
         tasks.put("left-over holds", () -> new Holds(transactions).reevaluateAfterFailover(PAGE));

@@ -1,5 +1,8 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.Language;
+import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.report.BacklogCounts;
 import jakarta.servlet.http.HttpServletRequest;

@@ -1,10 +1,19 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.desk.batch.BatchFileController;
+import dev.refundfence.app.desk.login.DeskLogins;
+import dev.refundfence.app.desk.login.DeskSessions;
+import dev.refundfence.app.desk.login.LoginController;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskCookie;
+import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.Language;
+import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.operator.AuthenticatedOperator;
+import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.SingleSignOn;
-import dev.refundfence.app.reviews.RequestSecurityChecks;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
@@ -59,9 +68,6 @@ class DeskSecurity {
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
                     + " connect-src 'self'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
-
-    // The HTTP status that tells htmx to stop polling.
-    static final int STOP_POLLING = 286;
 
     private static final int MAX_LOGIN_FORM_BYTES = 8_192;
 
@@ -164,15 +170,6 @@ class DeskSecurity {
                 .build();
     }
 
-    /** Whether the request is an open page's automatic polling (htmx), and not an action of the operator. */
-    static boolean isPolling(HttpServletRequest request) {
-        return request.getHeader("HX-Request") != null;
-    }
-
-    static boolean isStaticFile(HttpServletRequest request) {
-        return request.getServletPath().startsWith("/desk/static/");
-    }
-
     /**
      * The first filter. It refuses requests that are unencrypted or come from another site, before any session is read.
      * It also turns exceptions of later filters and of templates into error pages.
@@ -187,7 +184,7 @@ class DeskSecurity {
                 request.getMethod().equals("GET") ? request.getServletPath() + querySuffix(request) : "/desk");
         // Error pages that filters write need the locale too. Spring resets it when the request ends.
         LocaleContextHolder.setLocale(Language.of(request).locale());
-        ErrorPages.Failure failure = isStaticFile(request) ? null : securityRefusal(request);
+        ErrorPages.Failure failure = DeskRequests.isStaticFile(request) ? null : securityRefusal(request);
         try {
             if (failure == null) {
                 chain.doFilter(request, response);
@@ -283,8 +280,8 @@ class DeskSecurity {
     }
 
     private static void askForLogin(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        if (isPolling(request)) {
-            response.setStatus(STOP_POLLING);
+        if (DeskRequests.isPolling(request)) {
+            response.setStatus(DeskRequests.STOP_POLLING);
             response.setContentType(MediaType.TEXT_HTML_VALUE + ";charset=UTF-8");
             response.getWriter().write(message("login.ended.html"));
             return;

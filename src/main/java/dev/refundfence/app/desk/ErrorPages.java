@@ -1,7 +1,10 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.desk.page.Language;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;

@@ -1,18 +1,17 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.desk.batch.BatchFileController;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.settlement.ReconciliationController;
 import jakarta.servlet.MultipartConfigElement;
-import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.Part;
-import java.io.IOException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.web.servlet.ServletRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.util.StringUtils;
 import org.springframework.web.context.WebApplicationContext;
 import org.springframework.web.servlet.DispatcherServlet;
 
@@ -35,13 +34,6 @@ class UploadConfiguration {
         servlet.setName("uploads");
         servlet.setMultipartConfig(new MultipartConfigElement("", largest, largest, MAX_BYTES_IN_MEMORY));
         return servlet;
-    }
-
-    /** The uploaded file; null if the form has none. */
-    static @Nullable Part uploadedFile(HttpServletRequest request) throws IOException, ServletException {
-        return StringUtils.startsWithIgnoreCase(request.getContentType(), "multipart/form-data")
-                ? request.getPart("file")
-                : null;
     }
 
     /** Compares the decoded path, as the servlet container does, so that a percent-encoded URL is recognized as an upload too. */

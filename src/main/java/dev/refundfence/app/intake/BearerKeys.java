@@ -1,6 +1,6 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.app.reviews.RequestSecurityChecks;
+import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;

@@ -11,7 +11,7 @@ import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.outbox.Outbox;
+import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.calls.PaymentReader;
 import dev.refundfence.engine.calls.Providers;
@@ -89,7 +89,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     Reviews.class,
     WorkList.class,
     WebhookGaps.class,
-    Outbox.class,
+    EventOutbox.class,
     UndeliveredEvents.class,
     SeenNonces.class,
     ProviderControls.class

@@ -2,7 +2,7 @@ package dev.refundfence.app.webhook;
 
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
-import dev.refundfence.engine.books.outbox.Outbox;
+import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -25,7 +25,7 @@ import org.springframework.context.annotation.Configuration;
 class RelayConfiguration {
 
     @Bean
-    Relays relays(RefundsProperties properties, Outbox outbox) {
+    Relays relays(RefundsProperties properties, EventOutbox outbox) {
         WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
         return new Relays(
                 properties.callers().entrySet().stream()
@@ -39,7 +39,7 @@ class RelayConfiguration {
                 outbox::prune);
     }
 
-    record OutboxSource(Outbox outbox, Caller caller) implements EventSource {
+    record OutboxSource(EventOutbox outbox, Caller caller) implements EventSource {
 
         @Override
         public List<DueEvent> takeDue(int atMost, Duration hold) {
@@ -56,12 +56,12 @@ class RelayConfiguration {
 
         @Override
         public void retryLater(DueEvent event, String error, Duration delay) {
-            outbox.retryLater(new Outbox.DeliveryTry(event.id(), event.tries()), error, delay);
+            outbox.retryLater(new EventOutbox.DeliveryTry(event.id(), event.tries()), error, delay);
         }
 
         @Override
         public void markDead(DueEvent event, String error) {
-            outbox.markDead(new Outbox.DeliveryTry(event.id(), event.tries()), error);
+            outbox.markDead(new EventOutbox.DeliveryTry(event.id(), event.tries()), error);
         }
 
         @Override

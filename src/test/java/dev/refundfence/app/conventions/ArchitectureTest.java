@@ -251,7 +251,7 @@ class ArchitectureTest {
 
     @Test
     void application_packages_have_no_cycles_and_only_the_command_line_uses_commands() {
-        slices().matching(BASE + ".app.(*)..").should().beFreeOfCycles().check(CODE);
+        slices().matching(BASE + ".app.(**)").should().beFreeOfCycles().check(CODE);
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".app..")

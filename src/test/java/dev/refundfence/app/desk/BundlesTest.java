@@ -1,8 +1,11 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.page.Language;
+import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.app.desk.refund.MoneyStatus;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.db.OperatorActions;
@@ -88,7 +91,7 @@ class BundlesTest {
     /** The first test above extends this to Chinese. */
     @Test
     void every_constant_that_a_page_shows_has_its_messages() {
-        assertHasMessages(RefundStatus.values(), "status.", "where.", "when.");
+        assertHasMessages(MoneyStatus.values(), "status.", "where.", "when.");
         assertHasMessages(ReviewReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(CaseReason.values(), "cause.", "about.", "advice.");
         assertHasMessages(HoldReason.values(), "cause.held_", "about.held_", "advice.held_");

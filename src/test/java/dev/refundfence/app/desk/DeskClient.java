@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.desk.page.CurrentUser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.CookieManager;
@@ -80,7 +81,7 @@ public final class DeskClient {
                     .toList();
         }
 
-        List<String> offered() {
+        public List<String> offered() {
             return all("type=\"radio\"[^>]* value=\"(\\w+)");
         }
 
@@ -106,7 +107,7 @@ public final class DeskClient {
         }
 
         /** As {@link #send}, with evidence and a reason. */
-        Page decide(String action, String resolution, String... more) {
+        public Page decide(String action, String resolution, String... more) {
             Stream<String> fields = Stream.of("resolution", resolution, "evidence", "ticket 7", "reason", "checked");
             return send(action, Stream.concat(fields, Stream.of(more)).toArray(String[]::new));
         }

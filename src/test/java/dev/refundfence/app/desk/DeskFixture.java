@@ -57,18 +57,18 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 
 /** The desk and the operator API on one real database and real HTTP, without Temporal or a browser. */
-final class DeskFixture implements AutoCloseable {
+public final class DeskFixture implements AutoCloseable {
 
-    static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
+    public static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
 
     /** In cents. Only a batch's preview knows it, so no test's refunds count against it. */
-    static final long DAILY_LIMIT = 2_000;
+    public static final long DAILY_LIMIT = 2_000;
 
     private static DeskFixture shared;
 
-    final StoreFixture store = StoreFixture.shared();
+    public final StoreFixture store = StoreFixture.shared();
     final String address;
-    final ConfigurableApplicationContext context;
+    public final ConfigurableApplicationContext context;
 
     private final Map<String, DeskClient> clients = new HashMap<>();
 
@@ -82,7 +82,6 @@ final class DeskFixture implements AutoCloseable {
     @EnableConfigurationProperties(RefundsProperties.class)
     @ComponentScan({
         "dev.refundfence.app.desk",
-        "dev.refundfence.app.reviews",
         "dev.refundfence.app.operator",
         "dev.refundfence.app.batch",
         "dev.refundfence.app.settlement"
@@ -91,7 +90,7 @@ final class DeskFixture implements AutoCloseable {
     static class TestApplication {}
 
     /** {@code more}: further settings, as arguments of the command line. Operators 0 to 2 are taken. */
-    DeskFixture(String... more) {
+    public DeskFixture(String... more) {
         // Lazy, so that only the pages under test need their beans.
         List<String> settings = new ArrayList<>(List.of(
                 "--spring.main.lazy-initialization=true",
@@ -171,7 +170,7 @@ final class DeskFixture implements AutoCloseable {
     }
 
     /** It lives as long as the JVM. */
-    static synchronized DeskFixture shared() {
+    public static synchronized DeskFixture shared() {
         if (shared == null) {
             shared = new DeskFixture();
         }
@@ -179,37 +178,37 @@ final class DeskFixture implements AutoCloseable {
     }
 
     /** {@code ann} and {@code bob} have both roles; {@code vera} is a viewer. */
-    DeskClient as(String operator) {
+    public DeskClient as(String operator) {
         return clients.computeIfAbsent(operator, name -> new DeskClient(address, name));
     }
 
     /** A failed refund whose send can no longer be carried out. */
-    long failed() {
+    public long failed() {
         long refund = store.closedAsFailed().jobId();
         store.rows.sendsWereBegun(refund, "2 HOUR");
         return refund;
     }
 
-    RefundKey key(long refund) {
+    public RefundKey key(long refund) {
         return store.rows.key(refund);
     }
 
-    String payment(long refund) {
+    public String payment(long refund) {
         return store.rows.job(refund).getPaymentId();
     }
 
     /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
-    String page(String name, long refund) {
+    public String page(String name, long refund) {
         return "/desk/" + name + "?caller=shop&key="
                 + key(refund).operationKey().value();
     }
 
-    String paymentPage(long refund) {
+    public String paymentPage(long refund) {
         return "/desk/payment?caller=shop&id=" + payment(refund);
     }
 
     /** The provider reports a dispute about €15.00 of the refund's payment. */
-    void dispute(long refund, Dispute.Status status) {
+    public void dispute(long refund, Dispute.Status status) {
         new EvidenceInbox(store.transactions)
                 .store(
                         Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
@@ -222,7 +221,7 @@ final class DeskFixture implements AutoCloseable {
     }
 
     /** The provider proves that it has paid the refund. */
-    void paid(long refund, String providerRefundId) {
+    public void paid(long refund, String providerRefundId) {
         store.evidenceArrived(refund, new ProviderOutcome.Succeeded(providerRefundId), true);
     }
 }

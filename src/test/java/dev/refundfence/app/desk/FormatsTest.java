@@ -1,9 +1,13 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.app.desk.login.LoginController;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.review.BulkForms;
+import dev.refundfence.app.desk.review.DecisionForm;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.settlement.DifferenceKind;

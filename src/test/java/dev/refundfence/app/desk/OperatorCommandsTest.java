@@ -1,9 +1,10 @@
 package dev.refundfence.app.desk;
 
-import static dev.refundfence.app.desk.Messages.message;
+import static dev.refundfence.app.desk.page.Messages.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.report.WorkList;
@@ -149,7 +150,7 @@ class OperatorCommandsTest {
         call("ann", "/refunds", refund);
         assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
-                .find(RefundViews.parseKey("shop", payment))
+                .find(RefundViewModels.parseKey("shop", payment))
                 .id();
     }
 

@@ -13,34 +13,34 @@ import java.util.stream.Collectors;
 import org.springframework.web.util.HtmlUtils;
 
 /** A browser whose cookies and headers a test may read and change. Unlike {@link DeskClient}, it follows no redirect. Thread-safe. */
-final class Visitor {
+public final class Visitor {
 
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    final Map<String, String> cookies = new ConcurrentHashMap<>();
-    final Map<String, String> headers = new ConcurrentHashMap<>();
+    public final Map<String, String> cookies = new ConcurrentHashMap<>();
+    public final Map<String, String> headers = new ConcurrentHashMap<>();
 
     private final String address;
 
     /** {@code location}: empty unless it is a redirect. {@code body}: with HTML's entities resolved. */
-    record Reply(int status, String location, String body) {}
+    public record Reply(int status, String location, String body) {}
 
-    Visitor(DeskFixture desk) {
+    public Visitor(DeskFixture desk) {
         address = desk.address;
     }
 
-    Visitor logIn(String account) {
+    public Visitor logIn(String account) {
         post("/desk/login", "name=" + account + "&password=" + DeskFixture.SECRET);
         return this;
     }
 
-    Reply get(String path) {
+    public Reply get(String path) {
         return send("GET", path, "text/plain", "");
     }
 
     /** Sends a form with a valid CSRF token. */
-    Reply post(String path, String form) {
+    public Reply post(String path, String form) {
         return send("POST", path, "application/x-www-form-urlencoded", form + "&_csrf=" + csrfToken());
     }
 

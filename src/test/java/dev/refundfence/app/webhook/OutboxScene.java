@@ -9,7 +9,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.outbox.Outbox;
+import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.Cancellations;
@@ -40,7 +40,7 @@ final class OutboxScene implements AutoCloseable {
 
     /** The relay of one more instance. */
     Relay relay(Receiver receiver, WebhookSender courier) {
-        return new Relay("refunds", receiver.webhook(), new OutboxSource(new Outbox(transactions), SHOP), courier);
+        return new Relay("refunds", receiver.webhook(), new OutboxSource(new EventOutbox(transactions), SHOP), courier);
     }
 
     /** A refund with a reason and labels that was accepted and then cancelled: two events. */

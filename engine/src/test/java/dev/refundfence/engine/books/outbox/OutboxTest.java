@@ -8,7 +8,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.outbox.Outbox.OutgoingEvent;
+import dev.refundfence.engine.books.outbox.EventOutbox.OutgoingEvent;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
@@ -43,7 +43,7 @@ class OutboxTest {
         store.close();
     }
 
-    private final Outbox outbox = new Outbox(store.transactions);
+    private final EventOutbox outbox = new EventOutbox(store.transactions);
 
     @BeforeEach
     void emptyOutbox() {
@@ -185,7 +185,8 @@ class OutboxTest {
             Transactions session = new Transactions(one);
             Rows counters = new Rows(session);
             long before = counters.rowsRead();
-            assertThat(new Outbox(session).takeDue(StoreFixture.SHOP, 20, HOLD)).isNotEmpty();
+            assertThat(new EventOutbox(session).takeDue(StoreFixture.SHOP, 20, HOLD))
+                    .isNotEmpty();
             assertThat(counters.rowsRead() - before).isLessThan(500);
         }
     }
@@ -230,7 +231,7 @@ class OutboxTest {
         store.rows.execute("UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE next_try_at IS NOT NULL");
     }
 
-    private static Outbox.DeliveryTry tryOf(OutgoingEvent event) {
-        return new Outbox.DeliveryTry(event.id(), event.tries());
+    private static EventOutbox.DeliveryTry tryOf(OutgoingEvent event) {
+        return new EventOutbox.DeliveryTry(event.id(), event.tries());
     }
 }

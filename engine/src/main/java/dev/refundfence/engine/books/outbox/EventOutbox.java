@@ -1,0 +1,205 @@
+package dev.refundfence.engine.books.outbox;
+
+import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.OutboxEvents;
+import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jooq.impl.DSL;
+
+/**
+ * Hands out outgoing events for delivery, in order within each refund; refunds do not wait for each other. No lock is
+ * held during delivery: taking an event postpones its next try, so it is due again if the sender dies. Thread-safe,
+ * also across processes.
+ */
+public final class EventOutbox {
+
+    // Limits how many rows one pruning transaction locks.
+    private static final int ROWS_PER_PRUNE = 1_000;
+
+    private final Transactions transactions;
+
+    public EventOutbox(Transactions transactions) {
+        this.transactions = transactions;
+    }
+
+    /**
+     * An event taken from the outbox for delivery.
+     *
+     * @param id the same in every try
+     * @param happenedAt when the change was made; the events of one refund are in this order
+     * @param payload the refund at that time, as JSON
+     * @param tries how often it was taken for delivery, this time included
+     * @param age how long ago its first try began, by the database's clock
+     */
+    public record OutgoingEvent(String id, String type, Instant happenedAt, String payload, int tries, Duration age) {}
+
+    /** One attempt to deliver an event. If the event's stored {@code tries} exceeds {@code number}, another sender has taken it since. */
+    public record DeliveryTry(String eventId, int number) {}
+
+    /**
+     * Takes one caller's due events for delivery, the longest due first. No other sender gets them until {@code lease} has passed. Empty
+     * only if none can be delivered now.
+     */
+    public List<OutgoingEvent> takeDue(Caller caller, int atMost, Duration lease) {
+        Optional<List<OutgoingEvent>> page;
+        do {
+            page = transactions.writeHousekeeping(sql -> takePage(sql, caller, atMost, lease));
+        } while (page.isPresent() && page.get().isEmpty());
+        return page.orElse(List.of());
+    }
+
+    /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
+    public void markDelivered(String eventId) {
+        transactions.writeHousekeeping(sql -> {
+            sql.update(OUTBOX_EVENTS)
+                    .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
+                    .setNull(OUTBOX_EVENTS.DEAD_AT)
+                    .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
+                    .setNull(OUTBOX_EVENTS.LAST_ERROR)
+                    .where(OUTBOX_EVENTS.EVENT_ID.eq(eventId))
+                    .execute();
+            return makeLaterEventsDue(sql, eventId);
+        });
+    }
+
+    /** Schedules a retry, unless the event has been taken again or delivered since. */
+    public void retryLater(DeliveryTry failed, String error, Duration delay) {
+        transactions.writeHousekeeping(sql -> sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.nowPlus(delay))
+                .set(OUTBOX_EVENTS.LAST_ERROR, error)
+                .where(isLatestTryOfPendingEvent(failed))
+                .execute());
+    }
+
+    /**
+     * Gives the event up, unless it has been taken again or delivered since. The refund's next event becomes due, so
+     * that one undeliverable event does not block the rest.
+     */
+    public void markDead(DeliveryTry failed, String error) {
+        transactions.writeHousekeeping(sql -> {
+            int markedRows = sql.update(OUTBOX_EVENTS)
+                    .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
+                    .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
+                    .set(OUTBOX_EVENTS.LAST_ERROR, error)
+                    .where(isLatestTryOfPendingEvent(failed))
+                    .execute();
+            return markedRows == 0 ? 0 : makeLaterEventsDue(sql, failed.eventId());
+        });
+    }
+
+    /** Deletes the events that are older than {@code age}, delivered or not, a page at a time. Returns how many. */
+    public int prune(Duration age) {
+        int all = 0;
+        int page;
+        do {
+            page = transactions.writeHousekeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+                    .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.nowPlus(age.negated())))
+                    .orderBy(OUTBOX_EVENTS.CREATED_AT)
+                    .limit(ROWS_PER_PRUNE)
+                    .execute());
+            all += page;
+        } while (page == ROWS_PER_PRUNE);
+        return all;
+    }
+
+    // Makes all the refund's untried events due; takePage() then takes the oldest and postpones the rest.
+    private static int makeLaterEventsDue(DSLContext sql, String eventId) {
+        OutboxEvents finished = OUTBOX_EVENTS.as("over_now");
+        OutboxEvents later = OUTBOX_EVENTS.as("behind");
+        return sql.update(finished.join(later).on(later.JOB_ID.eq(finished.JOB_ID)))
+                .set(later.NEXT_TRY_AT, DatabaseClock.NOW)
+                .where(finished.EVENT_ID.eq(eventId))
+                .and(later.NEXT_TRY_AT.isNotNull())
+                .and(later.TRIES.eq(0))
+                .execute();
+    }
+
+    private static Condition isLatestTryOfPendingEvent(DeliveryTry failed) {
+        return OUTBOX_EVENTS
+                .EVENT_ID
+                .eq(failed.eventId())
+                .and(OUTBOX_EVENTS.TRIES.eq(failed.number()))
+                .and(OUTBOX_EVENTS.NEXT_TRY_AT.isNotNull());
+    }
+
+    /**
+     * Of one page of due events, takes those that are first in line for their refund, and postpones the rest. An empty Optional means that
+     * none is due; an empty list, that all were postponed.
+     */
+    private static Optional<List<OutgoingEvent>> takePage(DSLContext sql, Caller caller, int atMost, Duration lease) {
+        List<OutboxEventsRecord> due = sql.selectFrom(OUTBOX_EVENTS.forceIndex("ix_outbox_events_callers_due"))
+                .where(OUTBOX_EVENTS.CALLER.eq(caller.value()), OUTBOX_EVENTS.NEXT_TRY_AT.le(DatabaseClock.NOW))
+                .orderBy(OUTBOX_EVENTS.NEXT_TRY_AT, OUTBOX_EVENTS.ID)
+                .limit(atMost)
+                .forUpdate()
+                .skipLocked()
+                .fetch();
+        if (due.isEmpty()) {
+            return Optional.empty();
+        }
+        Instant now = DatabaseClock.read(sql);
+        Instant leaseEnd = now.plus(lease);
+        Map<Long, Instant> blocked = blockedUntil(sql, due);
+        // An event must wait for earlier events of its refund, so postpone it until their next try. It becomes due
+        // sooner if they are delivered or given up.
+        blocked.forEach((id, until) -> sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, until.isAfter(leaseEnd) ? until : leaseEnd)
+                .where(OUTBOX_EVENTS.ID.eq(id))
+                .execute());
+        List<OutboxEventsRecord> taken = due.stream()
+                .filter(event -> !blocked.containsKey(event.getId()))
+                .toList();
+        sql.update(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.TRIES, OUTBOX_EVENTS.TRIES.plus(1))
+                .set(OUTBOX_EVENTS.FIRST_TRIED_AT, DSL.coalesce(OUTBOX_EVENTS.FIRST_TRIED_AT, DatabaseClock.NOW))
+                .set(OUTBOX_EVENTS.NEXT_TRY_AT, leaseEnd)
+                .where(OUTBOX_EVENTS.ID.in(ids(taken)))
+                .execute();
+        return Optional.of(
+                taken.stream().map(event -> toOutgoingEvent(event, now)).toList());
+    }
+
+    /**
+     * Maps the id of each due event that is behind an undelivered event of its refund to that earlier event's next try. Needs no locks: a
+     * transaction that is finishing the earlier event waits for this transaction's locks on the due events, and then makes them due again.
+     */
+    private static Map<Long, Instant> blockedUntil(DSLContext sql, List<OutboxEventsRecord> due) {
+        OutboxEvents earlier = OUTBOX_EVENTS.as("earlier");
+        return sql.select(OUTBOX_EVENTS.ID, DSL.max(earlier.NEXT_TRY_AT))
+                .from(OUTBOX_EVENTS)
+                .straightJoin(earlier.forceIndex("ix_outbox_events_job"))
+                .on(earlier.JOB_ID.eq(OUTBOX_EVENTS.JOB_ID), earlier.ID.lt(OUTBOX_EVENTS.ID))
+                // Events about a refund made elsewhere or a chargeback are ordered too. If that money is reassigned to
+                // another caller's payment, the new caller's events must not wait for the former caller's.
+                .and(earlier.CALLER.eq(OUTBOX_EVENTS.CALLER))
+                .where(OUTBOX_EVENTS.ID.in(ids(due)), earlier.NEXT_TRY_AT.isNotNull())
+                .groupBy(OUTBOX_EVENTS.ID)
+                .collect(Records.intoMap());
+    }
+
+    private static List<Long> ids(List<OutboxEventsRecord> events) {
+        return events.stream().map(OutboxEventsRecord::getId).toList();
+    }
+
+    private static OutgoingEvent toOutgoingEvent(OutboxEventsRecord event, Instant now) {
+        Instant firstTried = event.getFirstTriedAt();
+        return new OutgoingEvent(
+                event.getEventId(),
+                event.getType(),
+                event.getCreatedAt(),
+                event.getPayload(),
+                event.getTries() + 1,
+                firstTried == null ? Duration.ZERO : Duration.between(firstTried, now));
+    }
+}

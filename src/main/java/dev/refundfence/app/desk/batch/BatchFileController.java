@@ -1,0 +1,186 @@
+package dev.refundfence.app.desk.batch;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.batch.BatchFileService;
+import dev.refundfence.app.batch.BatchFileService.Received;
+import dev.refundfence.app.batch.BatchProblem;
+import dev.refundfence.app.batch.ExportSummary;
+import dev.refundfence.app.batch.RefusedFileException;
+import dev.refundfence.app.desk.page.CsvExports;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.ListFilters;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchUploads.Uploaded;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.provider.ProviderGateway;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * Uploads a file of refunds as a batch, and downloads the batch's results as CSV. An export waits in between, while its uploader says which
+ * column is which. No file is held in memory.
+ */
+@Controller
+public class BatchFileController {
+
+    public static final String UPLOAD_PATH = "/desk/batches/upload";
+    public static final String COLUMNS_PATH = "/desk/batches/columns";
+
+    private final BatchFileService files;
+    private final Batches batches;
+    private final CsvExports exports;
+    private final Providers providers;
+    private final Set<String> callers;
+
+    BatchFileController(
+            BatchFileService files,
+            Batches batches,
+            CsvExports exports,
+            Providers providers,
+            RefundsProperties properties) {
+        this.files = files;
+        this.batches = batches;
+        this.exports = exports;
+        this.providers = providers;
+        this.callers = new TreeSet<>(properties.callers().keySet());
+    }
+
+    @GetMapping("/desk/batches/new")
+    String form(Model model) {
+        model.addAttribute(
+                "callers", callers.stream().filter(VisibleCallers::isVisible).toList());
+        return "batch-upload";
+    }
+
+    @PostMapping(UPLOAD_PATH)
+    String upload(
+            @RequestParam String caller,
+            HttpServletRequest request,
+            CurrentUser user,
+            Model model,
+            RedirectAttributes redirect)
+            throws IOException, ServletException {
+        Part file = DeskRequests.uploadedFile(request);
+        if (file == null || file.getSubmittedFileName() == null) {
+            throw DeskProblem.DESK_FORM.exception("batch_upload.no_file");
+        }
+        try (InputStream bytes = file.getInputStream()) {
+            return switch (files.uploadOrKeep(caller, user.name(), file.getSubmittedFileName(), bytes)) {
+                case Received.Stored(Uploaded uploaded) -> redirectToBatch(uploaded, redirect);
+                case Received.Waiting(String fileId) ->
+                    "redirect:" + COLUMNS_PATH + "?file=" + fileId + "&caller=" + CurrentUser.encode(caller);
+            };
+        } catch (RefusedFileException refused) {
+            model.addAttribute("caller", caller).addAttribute(Notice.ATTRIBUTE, notice(refused));
+            return form(model);
+        }
+    }
+
+    @GetMapping(COLUMNS_PATH)
+    String askForColumns(@RequestParam String file, @RequestParam String caller, CurrentUser user, Model model)
+            throws IOException {
+        ExportSummary export = files.summarizeWaitingFile(caller, user.name(), file, null)
+                .orElseThrow(BatchFileController::fileIsGone);
+        ProviderGateway guessed = providers.find(export.guess().provider());
+        boolean needsCaptured =
+                guessed != null && !guessed.contract().capabilities().readsPayment();
+        return columnsPage(file, caller, export, ColumnsForm.preselect(export, needsCaptured), model);
+    }
+
+    /** Makes the waiting file a batch, or deletes it if {@code discard} is set. Otherwise the form is shown again, with what was entered. */
+    @PostMapping(COLUMNS_PATH)
+    String takeColumns(
+            @RequestParam String file,
+            @RequestParam String caller,
+            @RequestParam(defaultValue = "false") boolean discard,
+            ColumnsForm form,
+            CurrentUser user,
+            Model model,
+            RedirectAttributes redirect)
+            throws IOException {
+        if (discard) {
+            files.deleteWaitingFile(user.name(), file);
+            Notice.flashSuccess(redirect, message("export.discarded"));
+            return "redirect:/desk/batches/new";
+        }
+        Notice notice;
+        if (!form.hasSeenStatuses() || form.lacksStatuses()) {
+            notice = Notice.refusal(message("export.tick_statuses"));
+        } else {
+            try {
+                return redirectToBatch(
+                        files.uploadWaitingFile(caller, user.name(), file, form.toMapping())
+                                .orElseThrow(BatchFileController::fileIsGone),
+                        redirect);
+            } catch (RefusedFileException refused) {
+                notice = notice(refused);
+            }
+        }
+        ExportSummary export = files.summarizeWaitingFile(
+                        caller, user.name(), file, form.toMapping().statusColumn())
+                .orElseThrow(BatchFileController::fileIsGone);
+        return columnsPage(file, caller, export, form, model.addAttribute(Notice.ATTRIBUTE, notice));
+    }
+
+    private String columnsPage(String file, String caller, ExportSummary export, ColumnsForm form, Model model) {
+        model.addAttribute("file", file)
+                .addAttribute("caller", caller)
+                .addAttribute("export", export)
+                .addAttribute("form", form)
+                .addAttribute("providers", new TreeSet<>(providers.names()))
+                .addAttribute("registered", ColumnsForm.REGISTERED);
+        return "batch-columns";
+    }
+
+    private static String redirectToBatch(Uploaded uploaded, RedirectAttributes redirect) {
+        if (!uploaded.isNew()) {
+            Notice.flashSuccess(redirect, message("batch_upload.same_file"));
+        }
+        return BatchPagesController.redirectToBatch(uploaded.batch().id());
+    }
+
+    private static Notice notice(RefusedFileException refused) {
+        Message why = new Message(
+                Message.translatedSummary(refused.code().word()),
+                Message.toSentence(String.valueOf(refused.getMessage())));
+        return Notice.refusal(
+                refused.code() == BatchProblem.MAPPING_INVALID
+                        ? why
+                        : why.prefixedWith(message("batch_upload.refused")));
+    }
+
+    private static ProblemException fileIsGone() {
+        return DeskProblem.DESK_NOT_FOUND.exception("export.gone");
+    }
+
+    @GetMapping("/desk/batch.csv")
+    void downloadResult(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
+        Batch batch = batches.find(id)
+                .filter(BatchFileService::areAllLinesChecked)
+                .orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("batch.no_result"));
+        exports.export(
+                user, "batch-" + id, new ListFilters(Map.of()), response, bytes -> files.writeResultFile(batch, bytes));
+    }
+}

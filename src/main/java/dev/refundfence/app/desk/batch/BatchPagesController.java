@@ -1,0 +1,321 @@
+package dev.refundfence.app.desk.batch;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.provider.ProvidersPageController;
+import dev.refundfence.app.desk.review.InboxController;
+import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.BatchReports.Preview;
+import dev.refundfence.engine.batch.BatchReports.Progress;
+import dev.refundfence.engine.batch.BatchReports.Total;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.batch.Batches.Answer;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.types.WaitsFor;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The pages of batches (uploaded files of refunds): the list, the preview, the progress, and approve, pause, resume and cancel. */
+@Controller
+class BatchPagesController {
+
+    private static final int PAGE_SIZE = 50;
+    private static final int PREVIEWED_LINES = 10;
+    private static final int PLOT_STEPS = 80;
+
+    // Counting a batch's lines takes longer the more it has, so its page waits one second more between polls for each
+    // 50,000 lines.
+    private static final int MIN_POLL_SECONDS = 2;
+    private static final int LINES_PER_POLL_SECOND = 50_000;
+
+    private final Batches batches;
+    private final BatchReports reports;
+    private final ProviderService providers;
+    private final ProviderControls providerControls;
+
+    BatchPagesController(
+            Batches batches, BatchReports reports, ProviderService providers, ProviderControls providerControls) {
+        this.providerControls = providerControls;
+        this.batches = batches;
+        this.reports = reports;
+        this.providers = providers;
+    }
+
+    /**
+     * A batch's refunds that need an operator for the same cause. {@code form} is the address of the page that decides them together; null
+     * if there is no such page, or the user lacks the role for it.
+     */
+    record CauseGroup(String cause, int count, @Nullable String form) {
+
+        static CauseGroup of(BatchReports.CauseCount group, long batch, CurrentUser user) {
+            String cause = group.cause().equals(WaitsFor.Simple.TOP_UP.word())
+                    ? WorkList.LOW_BALANCE
+                    : group.cause().replaceFirst("^" + WaitsFor.Review.PREFIX, "");
+            return new CauseGroup(cause, group.lines(), InboxController.decideTogetherUrl(cause, batch, user));
+        }
+    }
+
+    @GetMapping("/desk/batches")
+    String list(@RequestParam @Nullable Long before, Model model) {
+        List<Batch> page = batches.list(null, before, PAGE_SIZE);
+        model.addAttribute("batches", page)
+                .addAttribute("isFirst", before == null)
+                .addAttribute(
+                        "older",
+                        page.size() < PAGE_SIZE
+                                ? null
+                                : "/desk/batches?before=" + page.getLast().id());
+        return "batches";
+    }
+
+    /** Shows a batch. While it is being checked or paid the page refreshes itself, unless {@code still} is set. */
+    @GetMapping("/desk/batch")
+    ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
+        Batch batch = findOrThrow(id);
+        if (batch.digest() != null && batch.startedAt() == null) {
+            return previewPage(reports.preview(id));
+        }
+        ModelAndView page = progressPage("batch", batch, user);
+        if (batch.pause() == BatchPauseReason.LOW_BALANCE && batch.note() != null) {
+            page.addObject("unaccepted", reports.unacceptedSums(id, batch.note()));
+        }
+        if (batch.endedAt() == null && !still) {
+            page.addObject("refresh", "/desk/batch/progress?id=" + id + "&seen=" + stateToken(batch))
+                    .addObject("every", MIN_POLL_SECONDS + batch.lines() / LINES_PER_POLL_SECOND);
+        }
+        return page;
+    }
+
+    /**
+     * Answers the page's polling with only the figures, so that its forms keep what was typed. {@code seen} is the {@link #stateToken} from
+     * when the page was loaded. If the token has changed, the forms are outdated too, and htmx is told to reload the whole page.
+     */
+    @GetMapping("/desk/batch/progress")
+    ModelAndView refresh(
+            @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
+        Batch batch = findOrThrow(id);
+        if (!stateToken(batch).equals(seen)) {
+            response.setHeader("HX-Refresh", "true");
+        }
+        return progressPage("batch-parts :: live", batch, user);
+    }
+
+    private static String stateToken(Batch batch) {
+        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
+    }
+
+    private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
+        ModelAndView page = new ModelAndView(view, "batch", batch);
+        Progress progress = reports.progress(batch.id());
+        if (batch.startedAt() == null) {
+            return page.addObject("checkEndsAt", progress.expectedEnd());
+        }
+        List<Total> totals = reports.preview(batch.id()).totals();
+        List<String> pausedProviders = totals.stream()
+                .map(Total::provider)
+                .distinct()
+                .filter(provider -> batch.state() == BatchState.RUNNING
+                        && providerControls.get(provider).sendsPaused())
+                .toList();
+        if (batch.state() == BatchState.CANCELLED) {
+            page.addObject("mayStillBePaid", reports.countMayStillBePaid(batch.id()));
+        }
+        Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
+        return page.addObject(
+                        "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
+                .addObject("totals", totals)
+                .addObject("pausedProviders", pausedProviders)
+                .addObject(
+                        "groups",
+                        progress.needsPerson().stream()
+                                .map(group -> CauseGroup.of(group, batch.id(), user))
+                                .toList());
+    }
+
+    private ModelAndView previewPage(Preview preview) {
+        long id = preview.batch().id();
+        return new ModelAndView("batch-preview", "batch", preview.batch())
+                .addObject("totals", preview.totals())
+                .addObject(
+                        "withoutRepeats",
+                        preview.totals().stream()
+                                .map(total -> total.withoutRepeats().amount())
+                                .toList())
+                .addObject(
+                        "payments",
+                        preview.totals().stream().mapToInt(Total::payments).sum())
+                .addObject(
+                        "repeatsInFile",
+                        preview.totals().stream().mapToInt(Total::repeatsInFile).sum())
+                .addObject("duration", preview.duration())
+                .addObject("limitLeft", preview.dailyLimitLeft())
+                .addObject(
+                        "payable",
+                        preview.totals().stream().mapToInt(Total::lines).sum())
+                .addObject(
+                        "counts",
+                        preview.lines().entrySet().stream()
+                                .collect(
+                                        Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
+                .addObject("repeated", reports.lines(id, LineVerdict.LOOKS_REPEATED, 0, PREVIEWED_LINES))
+                .addObject("refused", reports.lines(id, LineVerdict.REFUSED, 0, PREVIEWED_LINES))
+                .addObject("ready", reports.lines(id, LineVerdict.READY, 0, PREVIEWED_LINES / 2));
+    }
+
+    @GetMapping("/desk/batch/lines")
+    String listLines(
+            @RequestParam long id,
+            @RequestParam @Nullable LineVerdict verdict,
+            @RequestParam(defaultValue = "0") int after,
+            Model model) {
+        Batch batch = findOrThrow(id);
+        List<LineResult> lines = reports.lines(id, verdict, after, PAGE_SIZE);
+        model.addAttribute("batch", batch)
+                .addAttribute("verdict", verdict)
+                .addAttribute("verdicts", LineVerdict.values())
+                .addAttribute("lines", lines)
+                .addAttribute(
+                        "next",
+                        lines.size() < PAGE_SIZE ? null : lines.getLast().line());
+        return "batch-lines";
+    }
+
+    /** {@code payRepeats} is the button that approves the lines that look repeated too, and {@code repeatsMeant} the checkbox that it needs. */
+    @PostMapping("/desk/batch/approve")
+    String approve(
+            @RequestParam long id,
+            @RequestParam String digest,
+            @RequestParam(defaultValue = "false") boolean payRepeats,
+            @RequestParam(defaultValue = "false") boolean repeatsMeant,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        if (payRepeats && !repeatsMeant) {
+            Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
+            return redirectToBatch(id);
+        }
+        return redirectWithNotice(
+                id,
+                batches.start(id, Actor.operator(user.name()), digest, payRepeats),
+                message("batch.approved"),
+                redirect);
+    }
+
+    @PostMapping("/desk/batch/pause")
+    String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
+        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
+    }
+
+    /**
+     * {@code seen} is when the pause that the page showed began. If the batch was paused again since, it stays paused, because the user has
+     * not seen the new cause.
+     */
+    @PostMapping("/desk/batch/resume")
+    String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
+        Batch batch = findOrThrow(id);
+        if (batch.pause() != null && !batch.changedAt().equals(seen)) {
+            Notice.flashRefusal(redirect, message("batch.paused_again"));
+            return redirectToBatch(id);
+        }
+        return redirectWithNotice(id, batches.resume(id, Actor.operator(user.name())), null, redirect);
+    }
+
+    @PostMapping("/desk/batch/topped-up")
+    String reportTopUp(
+            @RequestParam long id,
+            @RequestParam String provider,
+            @RequestParam String reason,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        ProvidersPageController.runAndRedirectToProviders(
+                message("low_balance.sending", Labels.provider(provider)),
+                () -> providers.reportTopUp(provider, reason, user.name()),
+                user,
+                redirect);
+        return redirectToBatch(id);
+    }
+
+    @PostMapping("/desk/batch/check-again")
+    String checkAgain(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
+        Answer answer = batches.checkAgain(id, Actor.operator(user.name()));
+        return redirectWithNotice(
+                answer instanceof Answer.Done done ? done.batch().id() : id, answer, null, redirect);
+    }
+
+    /** {@code seen} is how many unpaid lines the page showed. */
+    @PostMapping("/desk/batch/handled")
+    String markHandled(
+            @RequestParam long id,
+            @RequestParam int seen,
+            @RequestParam String reason,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        String how = ResolutionBody.requireText("reason", reason.strip());
+        return redirectWithNotice(id, batches.markHandled(id, user.name(), seen, how), null, redirect);
+    }
+
+    @GetMapping("/desk/batch/cancel")
+    ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
+        return progressPage("batch-cancel", findOrThrow(id), user)
+                .addObject("mayStillBePaid", reports.countMayStillBePaid(id));
+    }
+
+    /**
+     * {@code started} says whether the batch had started when the user read the confirmation page. If it has started
+     * since, the page is shown again, because a cancel then has other consequences.
+     */
+    @PostMapping("/desk/batch/cancel")
+    String cancel(
+            @RequestParam long id,
+            @RequestParam boolean started,
+            @RequestParam String reason,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        if (!started && findOrThrow(id).startedAt() != null) {
+            Notice.flashRefusal(redirect, message("batch_cancel.started_meanwhile"));
+            return "redirect:/desk/batch/cancel?id=" + id;
+        }
+        String why = ResolutionBody.requireText("reason", reason.strip());
+        return redirectWithNotice(id, batches.cancel(id, Actor.operator(user.name()), why), null, redirect);
+    }
+
+    private static String redirectWithNotice(
+            long id, Answer answer, @Nullable String successText, RedirectAttributes redirect) {
+        if (answer instanceof Answer.Refused refused) {
+            Notice.flashRefusal(redirect, message("obstacle." + refused.reason().word()));
+        } else if (successText != null) {
+            Notice.flashSuccess(redirect, successText);
+        }
+        return redirectToBatch(id);
+    }
+
+    static String redirectToBatch(long id) {
+        return "redirect:/desk/batch?id=" + id;
+    }
+
+    private Batch findOrThrow(long id) {
+        return batches.find(id).orElseThrow(() -> DeskProblem.DESK_NOT_FOUND.exception("obstacle.not_found"));
+    }
+}

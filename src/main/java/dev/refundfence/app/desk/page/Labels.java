@@ -1,0 +1,155 @@
+package dev.refundfence.app.desk.page;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.ParsedRefund;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** Builds labels in the current user's language. Templates call the public methods as {@code @labels}. */
+@Component("labels")
+public final class Labels {
+
+    /** A provider's brand name, or else its configured name with a capital. */
+    public static String provider(String name) {
+        return Messages.exists("brand." + name) ? message("brand." + name) : StringUtils.capitalize(name);
+    }
+
+    public static String providers(List<String> names) {
+        return joinAsList(names.stream().distinct().map(Labels::provider));
+    }
+
+    public static String roles(List<String> roles) {
+        return joinAsList(roles.stream().map(role -> message("role." + role)));
+    }
+
+    private static String joinAsList(Stream<String> items) {
+        return items.reduce((some, next) -> message("format.list", some, next)).orElse("");
+    }
+
+    /** Why a refund has failed, as a clause. Most of the providers' own codes have no message, and get a general one. */
+    public static String failureReason(@Nullable String code) {
+        return Messages.firstOf("failure." + code, "failure.other");
+    }
+
+    /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
+    public static String badge(Refund refund) {
+        if (TransitionCause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
+            return "transferred";
+        }
+        if (refund.state().equals("ready") && refund.nextRunAt() == null) {
+            return "held";
+        }
+        return refund.state().matches("ready|running") ? "on_its_way" : refund.state();
+    }
+
+    /** Selects the message {@code step.*}, which says what an operator must do about an inbox entry of this cause. */
+    public static String nextStep(String cause) {
+        return switch (cause) {
+            case "proposed", "held_approval" -> "approve";
+            case "returned", "unpaid" -> "contact";
+            case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
+            case "request_altered" -> "escalate";
+            case "held_disputed" -> "held";
+            case "insufficient_balance" -> "top_up";
+            default -> "decide";
+        };
+    }
+
+    /** The resolution that the decision form marks as the usual one for this cause; null if there is none. */
+    public static @Nullable Resolution usualResolution(String cause) {
+        return switch (cause) {
+            case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
+            case "provider_unreachable", "internal_error", "refused_for_now" -> Resolution.SEND_AGAIN;
+            default -> null;
+        };
+    }
+
+    /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */
+    public static String itemName(OpenReview item) {
+        return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
+    }
+
+    /** Whether the id is a placeholder that we made up, because the provider's own id of the refund is unknown. */
+    public static boolean isPlaceholderId(@Nullable String providerRefundId) {
+        return providerRefundId != null && providerRefundId.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
+    }
+
+    /** Describes money that has left a payment: {@code €15.00 · Refund at the provider re_1 · Confirmed}. */
+    public static String outflow(Outflow outflow, CurrentUser user) {
+        Money amount = outflow.amount();
+        return (amount == null ? message("common.amount_unknown") : user.money(amount.minor(), amount.currency()))
+                + " · " + message("kind." + outflow.kind().word())
+                + (outflow.kind() == OutflowKind.UNEXPLAINED ? "" : " " + outflow.reference())
+                + " · " + state(outflow);
+    }
+
+    /**
+     * The state of a refund, chargeback or transfer as text. One that the provider has accepted but not yet paid is stored as "confirmed",
+     * and is shown as pending, because "confirmed" would read as "paid".
+     */
+    public static String state(Outflow outflow) {
+        return message(
+                outflow.isConfirmed() && outflow.isPending()
+                        ? "state.pending"
+                        : "state." + outflow.state().word());
+    }
+
+    /**
+     * The refunds that wait for money in our balance at a provider, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that
+     * the query counts at most {@link WaitingRefunds#MAX_PER_GROUP}, so that the real number may be higher.
+     */
+    public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
+        int count = balances.stream().mapToInt(LowBalance::refunds).sum();
+        return message(
+                isCapped && count >= WaitingRefunds.MAX_PER_GROUP
+                        ? "low_balance.missing_at_least"
+                        : "low_balance.missing",
+                count,
+                user.sums(balances, LowBalance::currency, low -> BigInteger.valueOf(low.missingMinor())));
+    }
+
+    public static String pauseTitle(Batch batch) {
+        BatchPauseReason pause = Objects.requireNonNull(batch.pause());
+        return pause == BatchPauseReason.LOW_BALANCE
+                ? message("low_balance.title", provider(String.valueOf(batch.note())))
+                : message("batch_pause." + pause.word(), batch.changedBy());
+    }
+
+    /** The first non-empty cell that the CSV line has in these columns, shortened for display; empty if there is none. */
+    public static String firstCell(Batch batch, LineResult line, String... columns) {
+        return Stream.of(columns)
+                .filter(batch.header()::contains)
+                .map(column -> line.cells().get(batch.header().indexOf(column)))
+                .filter(cell -> !cell.isEmpty())
+                .map(StringUtils::truncate)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Why a line of a batch is refused, and how to correct it. */
+    public static Message refusalReason(LineResult line) {
+        String code = String.valueOf(line.code());
+        // The English detail is not capitalized, because it begins with the name of a CSV column.
+        return Messages.exists("fix." + code) || Messages.exists("request." + code)
+                ? Message.of(Messages.firstOf("fix." + code, "request." + code))
+                : new Message(Message.translatedSummary(code), line.message() + ".");
+    }
+}

@@ -1,0 +1,67 @@
+package dev.refundfence.app.desk.page;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.operator.RefundRequestService.RequestResult;
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemException;
+import java.io.Serializable;
+import java.time.Duration;
+import java.util.Objects;
+import org.springframework.util.StringUtils;
+
+/**
+ * A text for the user, mostly about a refusal. Either part may be empty.
+ *
+ * @param text in the user's language
+ * @param english technical detail that follows the text, and exists only in English
+ */
+public record Message(String text, String english) implements Serializable {
+
+    public static Message of(String text) {
+        return new Message(text, "");
+    }
+
+    public static Message of(Problem problem) {
+        return DeskProblem.isDeskProblem(problem)
+                ? of(problem.detail())
+                : new Message(translatedSummary(problem.code()), toSentence(problem.detail()));
+    }
+
+    /** Why a request for a refund is refused, and what to do. */
+    public static Message of(RequestResult refused) {
+        String code = String.valueOf(refused.code());
+        return Messages.exists("request." + code)
+                ? of(message("request." + code))
+                : new Message(translatedSummary(code), toSentence(String.valueOf(refused.detail())));
+    }
+
+    /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
+    public static Message ofUncapitalized(Problem problem) {
+        return DeskProblem.isDeskProblem(problem)
+                ? of(problem)
+                : new Message(translatedSummary(problem.code()), problem.detail() + ".");
+    }
+
+    /** Why an operator's action is refused. Common error codes have a translated message, and the others show their detail. */
+    public static Message refusal(ProblemException refused, CurrentUser user) {
+        String code = refused.problem().code();
+        Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
+        return Messages.exists("refusal." + code)
+                ? of(message("refusal." + code, user.duration(wait.plusSeconds(1))))
+                : of(refused.problem());
+    }
+
+    /** A translated summary of an error code, to go before the error's English detail. Empty in English, where the detail suffices. */
+    public static String translatedSummary(String code) {
+        return Messages.firstOf("problem." + code, "problem.other");
+    }
+
+    public static String toSentence(String detail) {
+        return StringUtils.capitalize(detail) + (detail.endsWith(".") ? "" : ".");
+    }
+
+    public Message prefixedWith(String sentence) {
+        return new Message(Messages.joinSentences(sentence, text), english);
+    }
+}

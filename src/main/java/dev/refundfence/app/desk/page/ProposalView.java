@@ -1,0 +1,55 @@
+package dev.refundfence.app.desk.page;
+
+import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ReportedRefund.Status;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operator's decision about a refund or a payment that awaits a second operator's approval, with the warnings for that approver.
+ *
+ * @param outflow the refund, chargeback or transfer that the decision is about; null if it names none
+ * @param contradictsProof whether the decision confirms an outflow that the provider last reported as failed, or dismisses one that the
+ *     provider last reported otherwise
+ * @param mayBeCountedTwice whether the decision confirms an outflow that the calling service reported, such as a lost dispute, although
+ *     another report contradicts that outflow
+ * @param outdated whether the facts have changed since it was proposed, so that its approval would be refused
+ */
+public record ProposalView(
+        ResolutionRow proposal,
+        @Nullable Outflow outflow,
+        boolean contradictsProof,
+        boolean mayBeCountedTwice,
+        boolean outdated) {
+
+    public static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
+        Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
+        Optional<Outflow> named = Stream.concat(reviewState.outflows().stream(), reviewState.suspects().stream())
+                .map(PaymentBooks.OutflowEntry::outflow)
+                .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
+                .findAny();
+        boolean isCallerReportContradicted = named.filter(outflow -> outflow.source() == ReportSource.CALLER
+                        && outflow.status().hasContradictingHint())
+                .isPresent();
+        return new ProposalView(
+                proposal,
+                named.orElse(null),
+                !isCallerReportContradicted
+                        && named.map(outflow -> outflow.status().proven())
+                                .filter(proven -> resolution
+                                        == (proven == Status.FAILED
+                                                ? Resolution.CONFIRM_OUTFLOW
+                                                : Resolution.DISMISS_OUTFLOW))
+                                .isPresent(),
+                isCallerReportContradicted && resolution == Resolution.CONFIRM_OUTFLOW,
+                !Objects.equals(reviewState.proposal(), proposal.id()));
+    }
+}

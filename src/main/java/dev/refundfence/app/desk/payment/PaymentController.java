@@ -1,0 +1,251 @@
+package dev.refundfence.app.desk.payment;
+
+import dev.refundfence.app.desk.page.BarPart;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.ListFilters;
+import dev.refundfence.app.desk.page.ProposalView;
+import dev.refundfence.app.desk.refund.Timeline;
+import dev.refundfence.app.desk.review.DecisionForm;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.PaymentQueries;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.ReviewState.StoredCase;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.http.ProblemException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * One payment's page: where its money went and what is left. Operators decide here about its outflows (refunds, chargebacks and bank
+ * transfers) and its cases (questions such as whether the customer was paid twice).
+ */
+@Controller
+class PaymentController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PaymentController.class);
+    private static final int PAGE_SIZE = 50;
+
+    private final PaymentQueries payments;
+    private final Payments balances;
+    private final RefundSearch refunds;
+    private final Resolutions resolutions;
+    private final ReviewService service;
+    private final Registrations registrations;
+
+    PaymentController(
+            PaymentQueries payments,
+            Payments balances,
+            RefundSearch refunds,
+            Resolutions resolutions,
+            ReviewService service,
+            Registrations registrations) {
+        this.registrations = registrations;
+        this.resolutions = resolutions;
+        this.service = service;
+        this.payments = payments;
+        this.balances = balances;
+        this.refunds = refunds;
+    }
+
+    @GetMapping("/desk/payment")
+    ModelAndView show(
+            @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after) {
+        return page(
+                paymentSubject(caller, id),
+                ListFilters.of(Map.of("after", after), List.of("after")).after(),
+                DecisionForm.EMPTY);
+    }
+
+    @PostMapping("/desk/payment/decide")
+    ModelAndView decide(
+            @RequestParam String caller,
+            @RequestParam String id,
+            @RequestParam Map<String, String> fields,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        Subject.OfPayment payment = paymentSubject(caller, id);
+        DecisionForm form = DecisionForm.of(fields);
+        String currency = detailsOrThrow(payment).stored().payment().captured().currency();
+        try {
+            ReviewService.Outcome outcome =
+                    service.applyOrPropose(payment, form.toResolutionBody(currency), user.name());
+            LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
+            DecisionForm.flashSaved(redirect, outcome);
+            return new ModelAndView("redirect:" + user.paymentLink(caller, id));
+        } catch (ProblemException refused) {
+            return DecisionForm.withRefusal(page(payment, null, form), refused, user);
+        }
+    }
+
+    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
+        // The version is read before the details. If the payment changes in between, the form carries the older version
+        // and is refused, so nobody decides on facts that the page did not show.
+        ReviewState reviewState = resolutions.reviewState(payment);
+        if (reviewState == null) {
+            throw notFound();
+        }
+        PaymentQueries.Details details = detailsOrThrow(payment);
+        RefundSearch.Page ours =
+                refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
+        ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
+        List<StoredCase> cases = reviewState.cases().stream()
+                .sorted(Comparator.comparing(StoredCase::accepted))
+                .limit(PAGE_SIZE)
+                .toList();
+        ProposalView proposed = details.resolutions().stream()
+                .filter(proposal -> proposal.status().equals(ProposalStatus.WAITING.word()))
+                .map(proposal -> ProposalView.of(proposal, reviewState))
+                .findAny()
+                .orElse(null);
+        return new ModelAndView("payment")
+                .addObject("details", details)
+                .addObject("stored", details.stored())
+                .addObject("parts", barParts(details.stored(), reviewState))
+                .addObject(
+                        "canLookUp",
+                        registrations.canLookUp(
+                                details.stored().payment().providerRef().provider()))
+                .addObject(
+                        "disputedMinor",
+                        disputedMinor(reviewState, details.stored().payment().captured()))
+                .addObject("standing", reviewState)
+                .addObject("outflows", outflowsToShow(reviewState))
+                .addObject("cases", cases)
+                .addObject("decisions", Timeline.decisions(details.resolutions()))
+                .addObject("proposed", proposed)
+                .addObject("form", form.withChoiceClearedIfOutdated(reviewState))
+                .addObject(
+                        "refunds",
+                        ours.items().stream()
+                                .map(RefundQueries.RefundWithExtras::refund)
+                                .toList())
+                .addObject("first", query.toUrl("/desk/payment"))
+                .addObject("isFirst", after == null)
+                .addObject(
+                        "older",
+                        ours.next() == null
+                                ? null
+                                : query.withCursor(ours.next()).toUrl("/desk/payment"));
+    }
+
+    /**
+     * The money that has left the payment, in the page's order: outflows about which a question is open first, then those that belong to
+     * none of our refunds, and within each group the newest first.
+     */
+    private static List<OutflowEntry> outflowsToShow(ReviewState reviewState) {
+        Predicate<OutflowEntry> hasCase = outflow -> reviewState.cases().stream()
+                .filter(stored -> !stored.accepted())
+                .anyMatch(stored -> Objects.equals(stored.outflow(), outflow.id())
+                        || (stored.operationKey() != null
+                                && stored.operationKey().equals(outflow.operationKey())));
+        return reviewState.outflows().reversed().stream()
+                .sorted(Comparator.comparing((OutflowEntry outflow) -> !hasCase.test(outflow))
+                        .thenComparing(outflow -> outflow.operationKey() != null))
+                .limit(PAGE_SIZE)
+                .toList();
+    }
+
+    private static Subject.OfPayment paymentSubject(String caller, String id) {
+        if (!Caller.isValid(caller)) {
+            throw notFound();
+        }
+        return new Subject.OfPayment(new Caller(caller), id);
+    }
+
+    private PaymentQueries.Details detailsOrThrow(Subject.OfPayment payment) {
+        PaymentQueries.Details details = payments.details(payment.caller().value(), payment.paymentId());
+        if (details == null) {
+            throw notFound();
+        }
+        return details;
+    }
+
+    private static ProblemException notFound() {
+        return DeskProblem.DESK_NOT_FOUND.exception("payment.not_found");
+    }
+
+    private List<BarPart> barParts(StoredPayment stored, ReviewState reviewState) {
+        Map<String, Long> outside =
+                balances
+                        .outsideMoney(
+                                stored.payment().caller(), stored.payment().paymentId(), Integer.MAX_VALUE)
+                        .stream()
+                        .filter(entry -> entry.outflow().lowersBalance())
+                        .collect(Collectors.toMap(
+                                entry -> entry.outflow().kind().word(), OutflowEntry::countedMinor, Long::sum));
+        // refundedMinor includes refunds that another system made, if the calling service told us of them with an
+        // operation key. The bar shows those under "by others", not among our refunds.
+        long declaredMinor = reviewState.outflows().stream()
+                .filter(entry -> entry.operationKey() != null)
+                .map(OutflowEntry::outflow)
+                .filter(outflow -> outflow.isHistory() && outflow.lowersBalance())
+                .mapToLong(outflow -> Objects.requireNonNull(outflow.amount()).minor())
+                .sum();
+        double minorPerPercent = (stored.payment().captured().minor() + stored.excessMinor()) / 100.0;
+        List<BarPart> parts = new ArrayList<>();
+        addBarPart(parts, "common.given_back", "ours", stored.refundedMinor() - declaredMinor, minorPerPercent);
+        addBarPart(parts, "payment.on_its_way", "open", stored.reservedMinor(), minorPerPercent);
+        addBarPart(
+                parts,
+                "payment.by_others",
+                "others",
+                outside.getOrDefault("refund", 0L) + declaredMinor,
+                minorPerPercent);
+        if (outside.containsKey("transfer")) {
+            addBarPart(parts, "payment.transferred", "transfer", outside.get("transfer"), minorPerPercent);
+        }
+        if (outside.containsKey("dispute")) {
+            addBarPart(parts, "payment.lost", "lost", outside.get("dispute"), minorPerPercent);
+        }
+        if (outside.containsKey("unexplained")) {
+            addBarPart(parts, "payment.unexplained", "others", outside.get("unexplained"), minorPerPercent);
+        }
+        addBarPart(parts, "payment.left", "left", stored.refundableMinor(), minorPerPercent);
+        return parts;
+    }
+
+    private static void addBarPart(
+            List<BarPart> parts, String label, String style, long minor, double minorPerPercent) {
+        parts.add(new BarPart(
+                label, style, minor, parts.stream().mapToDouble(BarPart::width).sum(), minor / minorPerPercent));
+    }
+
+    /** The sum of the open disputes, capped at the captured amount. An unknown or foreign-currency amount counts as the whole payment. */
+    private static long disputedMinor(ReviewState reviewState, Money captured) {
+        long named = reviewState.openDisputes().stream()
+                .mapToLong(open ->
+                        open.amount() != null && open.amount().currency().equals(captured.currency())
+                                ? Math.min(open.amount().minor(), captured.minor())
+                                : captured.minor())
+                .sum();
+
+        return named == 0 ? captured.minor() : Math.min(named, captured.minor());
+    }
+}

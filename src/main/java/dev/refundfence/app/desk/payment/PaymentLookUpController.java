@@ -1,0 +1,130 @@
+package dev.refundfence.app.desk.payment;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.workflow.contract.PaymentRequest;
+import dev.refundfence.workflow.contract.PaymentRequestValidator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * Fetches a payment from its provider and registers it, so that it can be refunded although no calling service has registered it. If it is
+ * registered already, our records of it are updated.
+ */
+@Controller
+class PaymentLookUpController {
+
+    private static final String PATH = "/desk/new-refund/provider";
+
+    private final Registrations registrations;
+    private final Providers providers;
+    private final RefundsProperties properties;
+
+    PaymentLookUpController(Registrations registrations, Providers providers, RefundsProperties properties) {
+        this.registrations = registrations;
+        this.providers = providers;
+        this.properties = properties;
+    }
+
+    /**
+     * The form's fields, as typed. {@code id} is the provider's id of the payment. {@code order} is the id under which the calling service
+     * knows the payment; empty to use {@code id}.
+     */
+    record Form(String provider, String id, String caller, String order) {
+
+        static Form of(Map<String, String> fields) {
+            return new Form(
+                    fields.getOrDefault("provider", ""),
+                    fields.getOrDefault("id", "").strip(),
+                    fields.getOrDefault("caller", ""),
+                    fields.getOrDefault("order", "").strip());
+        }
+
+        PaymentRequest toRequest() {
+            return new PaymentRequest(caller, order.isEmpty() ? id : order, provider, null, id, null, null, null, null);
+        }
+    }
+
+    /** The form preselects no calling service unless there is only one, because a payment registered for the wrong one cannot be moved. */
+    @GetMapping(PATH)
+    String form(@RequestParam(defaultValue = "") String id, Model model) {
+        return show(new Form("", id, "", ""), model);
+    }
+
+    @PostMapping(PATH)
+    String lookUp(
+            @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
+        Form form = Form.of(fields);
+        if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
+            return showFormWithRefusal(form, Message.of(message("look_up.choose")), model);
+        }
+        RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
+            case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
+                registrations.lookUpAndRegister(request, user.name());
+            case PaymentRequestValidator.Refused(RefusalCode code, String message) ->
+                new RegisterAnswer.Refused(code, message);
+        };
+        return switch (answer) {
+            case RegisterAnswer.Registered(StoredPayment stored) ->
+                redirectToPayment(stored.payment(), "look_up.registered", user, redirect);
+            case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
+                redirectToPayment(stored.payment(), "look_up.known", user, redirect);
+            case RegisterAnswer.Refused(RefusalCode code, String message) ->
+                showFormWithRefusal(form, new Message(advice(code), Message.toSentence(message)), model);
+        };
+    }
+
+    private static String advice(RefusalCode code) {
+        return Messages.firstOf("look_up." + code.word(), "problem." + code.word(), "problem.other");
+    }
+
+    private static String redirectToPayment(
+            Payment payment, String message, CurrentUser user, RedirectAttributes redirect) {
+        String caller = payment.caller().value();
+        Notice.flashSuccess(
+                redirect,
+                message(message, caller, Labels.provider(payment.providerRef().provider())));
+        return "redirect:" + user.paymentLink(caller, payment.paymentId());
+    }
+
+    private String showFormWithRefusal(Form form, Message why, Model model) {
+        model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why));
+        return show(form, model);
+    }
+
+    private String show(Form form, Model model) {
+        Map<Boolean, List<String>> byLookUpSupport =
+                providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
+        model.addAttribute("form", form)
+                .addAttribute("readable", byLookUpSupport.get(true))
+                .addAttribute("unreadable", Labels.providers(byLookUpSupport.getOrDefault(false, List.of())))
+                .addAttribute(
+                        "callers",
+                        properties.callers().keySet().stream()
+                                .filter(VisibleCallers::isVisible)
+                                .sorted()
+                                .toList());
+        return "payment-look-up";
+    }
+}

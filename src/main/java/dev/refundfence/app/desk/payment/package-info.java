@@ -1,0 +1,5 @@
+/** A payment's page, and the look-up of a payment at its provider. */
+@NullMarked
+package dev.refundfence.app.desk.payment;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,162 @@
+package dev.refundfence.app.desk.refund;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.refund.RefundViewModel.Background;
+import dev.refundfence.app.settings.ProviderProperties;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.QueuePositions;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads a refund's {@link RefundViewModel}. Thread-safe. */
+@Component
+public final class RefundViewModels {
+
+    private static final int MAX_OTHER_REFUNDS = 20;
+
+    private final RefundQueries refunds;
+    private final Payments payments;
+    private final AuditLog log;
+    private final Resolutions resolutions;
+    private final WorkList workList;
+    private final ProviderControls controls;
+    private final QueuePositions queuePositions;
+    private final Batches batches;
+    private final RefundsProperties properties;
+
+    RefundViewModels(
+            RefundQueries refunds,
+            Payments payments,
+            AuditLog log,
+            Resolutions resolutions,
+            WorkList workList,
+            ProviderControls controls,
+            QueuePositions queuePositions,
+            Batches batches,
+            RefundsProperties properties) {
+        this.properties = properties;
+        this.refunds = refunds;
+        this.payments = payments;
+        this.log = log;
+        this.resolutions = resolutions;
+        this.workList = workList;
+        this.controls = controls;
+        this.queuePositions = queuePositions;
+        this.batches = batches;
+    }
+
+    /** Throws a {@link ProblemException} if there is no such refund. */
+    public RefundViewModel read(String caller, String operationKey, CurrentUser user) {
+        RefundKey key = parseKey(caller, operationKey);
+        // The version is read before the details. If the refund changes in between, a form carries the older version
+        // and is refused, so nobody decides on facts that the page did not show.
+        ReviewState reviewState = reviewState(key);
+        RefundDetails details = refunds.details(key);
+        if (details == null) {
+            throw notFound();
+        }
+        Background background = background(key);
+        RefundDetails.Refund refund = details.refund();
+        List<Timeline.Event> others = Timeline.otherRefunds(
+                details,
+                refunds.refundsPaidOrStillPayable(
+                        key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
+                user);
+        boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
+        return new RefundViewModel(
+                details,
+                reviewState,
+                background,
+                workList.find(key),
+                controls.get(refund.provider()).sendsPaused(),
+                Optional.ofNullable(refund.batchId())
+                        .flatMap(batches::find)
+                        .map(Batch::state)
+                        .orElse(null),
+                queuePositions.find(refund),
+                mayHaveLostSend,
+                others,
+                Timeline.of(details, reviewState, background, others, user));
+    }
+
+    private Background background(RefundKey key) {
+        RefundQueries.RefundWithExtras found = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");
+        var handling = new AuditLog.Filter(
+                null,
+                OperatorActions.Kind.HANDLE_RETURN.word(),
+                key.operationKey().value(),
+                null,
+                null);
+        return new Background(
+                found.extras().reason(),
+                payments.find(key.caller(), found.refund().paymentId())
+                        .map(stored -> stored.payment().providerRef().providerPaymentId())
+                        .orElse(null),
+                // Other callers may have a refund with the same operation key.
+                log.page(handling, null, MAX_OTHER_REFUNDS).stream()
+                        .filter(entry -> key.caller().value().equals(entry.caller()))
+                        .findFirst()
+                        .orElse(null));
+    }
+
+    public ReviewState reviewState(RefundKey key) {
+        ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
+        if (reviewState == null) {
+            throw notFound();
+        }
+        return reviewState;
+    }
+
+    /** Reads only the refund's own row; null if there is no such refund. */
+    public RefundDetails.@Nullable Refund find(String caller, String operationKey) {
+        return Caller.isValid(caller) && OperationKey.isValid(operationKey)
+                ? Optional.ofNullable(refunds.find(parseKey(caller, operationKey)))
+                        .map(RefundQueries.RefundWithExtras::refund)
+                        .orElse(null)
+                : null;
+    }
+
+    /** The address of the refund's payment in the provider's dashboard; null if none is known. */
+    public @Nullable String dashboardUrl(RefundViewModel view) {
+        String name = view.refund().provider();
+        ProviderProperties provider = properties.providers().get(name);
+        String address = properties.desk().dashboards().get(name);
+        if (address == null && provider != null && provider.enabled()) {
+            address = provider.installedType().dashboardUrl(provider.settings());
+        }
+        String payment = view.background().providerPaymentId();
+        return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));
+    }
+
+    public static RefundKey parseKey(String caller, String operationKey) {
+        if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
+            throw notFound();
+        }
+        return new RefundKey(new Caller(caller), new OperationKey(operationKey));
+    }
+
+    public static ProblemException notFound() {
+        return DeskProblem.DESK_NOT_FOUND.exception("refund.not_found");
+    }
+}

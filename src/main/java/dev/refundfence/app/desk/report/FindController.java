@@ -1,0 +1,242 @@
+package dev.refundfence.app.desk.report;
+
+import dev.refundfence.app.desk.page.CsvExports;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DayRange;
+import dev.refundfence.app.desk.page.ListFilters;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundFilter.Ids;
+import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.RefundSearch.Sum;
+import dev.refundfence.refund.RefundState;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.ModelMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+
+/** Finds refunds and payments, adds them up and exports them. */
+@Controller
+public class FindController {
+
+    private static final String PATH = "/desk/find";
+    private static final int PAGE_SIZE = 50;
+    private static final List<String> FILTER_NAMES = List.of(
+            "q", "state", "provider", "caller", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
+    private static final List<String> CSV_COLUMNS = List.of(
+            "caller",
+            "operation_key",
+            "payment_id",
+            "state",
+            "amount",
+            "currency",
+            "booked_amount",
+            "booked_currency",
+            "asked_at",
+            "closed_at",
+            "provider",
+            "provider_refund_id",
+            "bank_reference",
+            "failure_code",
+            "reason");
+
+    private final RefundSearch search;
+    private final Providers providers;
+    private final CsvExports exports;
+
+    FindController(RefundSearch search, Providers providers, CsvExports exports) {
+        this.search = search;
+        this.providers = providers;
+        this.exports = exports;
+    }
+
+    /**
+     * The sums of the found refunds in one currency, in minor units.
+     *
+     * @param givenBack our refunds that were paid, including those whose money came back later, so that a past day's sum never changes
+     * @param cameBack the part of {@code givenBack} whose money came back to us
+     * @param declared the refunds that other systems made and a calling service only told us of; they are in no other sum
+     */
+    record Total(
+            String currency,
+            long count,
+            BigInteger givenBack,
+            BigInteger cameBack,
+            BigInteger declared,
+            BigInteger open,
+            BigInteger notPaid) {
+
+        static Total of(String currency, List<Sum> all) {
+            List<Sum> sums =
+                    all.stream().filter(sum -> sum.currency().equals(currency)).toList();
+            List<Sum> ours = sums.stream().filter(sum -> !sum.declared()).toList();
+            return new Total(
+                    currency,
+                    sums.stream().mapToLong(Sum::count).sum(),
+                    sumOf(ours, Set.of(RefundState.SUCCEEDED, RefundState.RETURNED)::contains),
+                    sumOf(ours, RefundState.RETURNED::equals),
+                    sumOf(sums.stream().filter(Sum::declared).toList(), any -> true),
+                    sumOf(ours, state -> !state.isClosed()),
+                    sumOf(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
+        }
+
+        private static BigInteger sumOf(List<Sum> sums, Predicate<RefundState> which) {
+            return sums.stream()
+                    .filter(sum -> which.test(sum.state()))
+                    .map(Sum::minor)
+                    .reduce(BigInteger.ZERO, BigInteger::add);
+        }
+    }
+
+    @GetMapping(PATH)
+    ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
+        ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
+        ModelMap model = new ModelMap();
+        DayRange days = DayRange.of(given, user.zone());
+        ListFilters query = days.addToFilters(given).with("after", "").with("sums", "");
+        RefundFilter filter = toRefundFilter(query, days);
+        PageCursor after = given.after();
+        RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
+        PageCursor next = page.next();
+        model.addAttribute("query", query)
+                .addAttribute("days", days)
+                .addAttribute("givenBack", filter.paidOnly())
+                .addAttribute("shortcuts", periodLinks(user))
+                .addAttribute(
+                        "isFiltered",
+                        !query.with("q", "").with("zone", "").values().isEmpty()
+                                && !periodLinks(user).containsValue(query.toUrl(PATH)))
+                .addAttribute("providers", providers.names())
+                .addAttribute("callers", search.callers())
+                .addAttribute(
+                        "refunds",
+                        page.items().stream().map(RefundWithExtras::refund).toList())
+                .addAttribute(
+                        "reasons",
+                        page.items().stream()
+                                .map(found -> found.extras().reason())
+                                .toList())
+                .addAttribute("isFirst", after == null)
+                .addAttribute(
+                        "older", next == null ? null : query.withCursor(next).toUrl(PATH))
+                .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
+        if (after == null) {
+            model.addAttribute(
+                    "payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));
+            model.addAttribute("totals", totalsByCurrency(search.sums(filter, given.get("sums") == null)));
+        }
+        return new ModelAndView("find", model);
+    }
+
+    @GetMapping(PATH + ".csv")
+    void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
+            throws IOException {
+        ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
+        DayRange days = DayRange.of(query, user.zone());
+        RefundFilter filter = toRefundFilter(query, days);
+        exports.export(
+                user,
+                "refunds",
+                query,
+                response,
+                CSV_COLUMNS,
+                csv -> search.forEach(filter, found -> csv.row(csvCells(found, days.zone()))));
+    }
+
+    private static @Nullable Object[] csvCells(RefundWithExtras found, ZoneId zone) {
+        RefundDetails.Refund refund = found.refund();
+        Money booked = refund.movedMinor() == null
+                ? null
+                : new Money(refund.movedMinor(), Objects.requireNonNullElse(refund.movedCurrency(), refund.currency()));
+        return new @Nullable Object[] {
+            refund.caller(),
+            refund.operationKey(),
+            refund.paymentId(),
+            refund.state(),
+            CsvExports.amount(new Money(refund.amountMinor(), refund.currency())),
+            refund.currency(),
+            CsvExports.amount(booked),
+            booked == null ? null : booked.currency(),
+            CsvExports.time(refund.createdAt(), zone),
+            CsvExports.time(refund.closedAt(), zone),
+            refund.provider(),
+            refund.providerRefundId(),
+            refund.bankReference(),
+            refund.failureCode(),
+            found.extras().reason()
+        };
+    }
+
+    private static RefundFilter toRefundFilter(ListFilters query, DayRange days) {
+        Set<RefundState> states = query.parse(
+                "state",
+                word -> word.equals("on_its_way")
+                        ? Set.of(RefundState.READY, RefundState.RUNNING)
+                        : Set.of(RefundState.of(word)),
+                "filter.offered");
+        String currency = query.parse(
+                "currency",
+                code -> Money.isCurrency(code.toUpperCase(Locale.ROOT)) ? code.toUpperCase(Locale.ROOT) : null,
+                "filter.currency");
+        Boolean givenBack = query.parse("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
+        return new RefundFilter(
+                query.get("q"),
+                states == null ? Set.of() : states,
+                query.get("provider"),
+                query.get("caller"),
+                currency,
+                Boolean.TRUE.equals(givenBack),
+                days.start(),
+                days.end(),
+                new Ids(null, null, null, query.parse("batch", Long::valueOf, "filter.batch")));
+    }
+
+    private static @Nullable List<Total> totalsByCurrency(@Nullable List<Sum> sums) {
+        return sums == null
+                ? null
+                : sums.stream()
+                        .map(Sum::currency)
+                        .distinct()
+                        .map(currency -> Total.of(currency, sums))
+                        .toList();
+    }
+
+    /**
+     * Links to the refunds paid today, yesterday, this month and last month. They have fixed dates, so a bookmark of Today keeps showing
+     * the day it was made.
+     */
+    public static Map<String, String> periodLinks(CurrentUser user) {
+        LocalDate today = LocalDate.ofInstant(user.now(), user.zone());
+        LocalDate first = today.withDayOfMonth(1);
+        Map<String, String> shortcuts = new LinkedHashMap<>();
+        shortcuts.put("today", paidRefundsUrl(today, today, user));
+        shortcuts.put("yesterday", paidRefundsUrl(today.minusDays(1), today.minusDays(1), user));
+        shortcuts.put("this_month", paidRefundsUrl(first, first.plusMonths(1).minusDays(1), user));
+        shortcuts.put("last_month", paidRefundsUrl(first.minusMonths(1), first.minusDays(1), user));
+        return shortcuts;
+    }
+
+    private static String paidRefundsUrl(LocalDate from, LocalDate to, CurrentUser user) {
+        return new DayRange(from, to, user.zone())
+                .addToFilters(new ListFilters(Map.of("when", "given_back")))
+                .toUrl(PATH);
+    }
+}

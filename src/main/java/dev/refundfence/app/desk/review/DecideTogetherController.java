@@ -1,0 +1,292 @@
+package dev.refundfence.app.desk.review;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.http.ProblemException;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * Applies one decision to many inbox entries that wait for the same reason. Each refund is decided in its own transaction, and is refused
+ * if it has changed since the form was shown. One refusal does not stop the others.
+ */
+@Controller
+class DecideTogetherController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DecideTogetherController.class);
+
+    private static final Pattern CALLER_KEY_VERSION = Pattern.compile("([^/]{1,64})/([^/]{1,128})/([^/]{1,64})");
+    private static final Pattern PROPOSAL_ID_AND_EFFECT = Pattern.compile("(\\d{1,18})/(.+)");
+    private static final Pattern ID = Pattern.compile("\\d{1,18}");
+
+    private final BulkForms forms;
+    private final RefundViewModels views;
+    private final WorkList workList;
+    private final Reviews reviews;
+    private final ReviewService service;
+    private final UndeliveredEvents events;
+
+    DecideTogetherController(
+            BulkForms forms,
+            RefundViewModels views,
+            WorkList workList,
+            Reviews reviews,
+            ReviewService service,
+            UndeliveredEvents events) {
+        this.forms = forms;
+        this.views = views;
+        this.workList = workList;
+        this.reviews = reviews;
+        this.service = service.forBulk();
+        this.events = events;
+    }
+
+    /**
+     * The outcome of the form's decision for one of the selected refunds.
+     *
+     * @param awaitsApproval whether the decision still needs a second operator's approval
+     * @param explanation the outcome or the refusal in words; empty when the results page is only refreshed
+     */
+    record Result(String caller, String key, boolean saved, boolean awaitsApproval, Message explanation) {}
+
+    /** A row of the results page. {@code refund} is the refund's current state; null if there is no such refund. */
+    record ResultRow(Result result, @Nullable Refund refund) {}
+
+    /**
+     * The form's fields. {@code selected} has the values of the ticked {@link BulkForms.Row}s. {@code batch} is null
+     * unless the form lists only one batch's refunds.
+     */
+    record Form(
+            String cause,
+            @Nullable Long batch,
+            List<String> selected,
+            String resolution,
+            String evidence,
+            String reason) {
+
+        static Form of(String cause, MultiValueMap<String, String> fields) {
+            UnaryOperator<String> field = name ->
+                    Objects.requireNonNullElse(fields.getFirst(name), "").strip();
+            return new Form(
+                    cause,
+                    ID.matcher(field.apply("batch")).matches() ? Long.valueOf(field.apply("batch")) : null,
+                    fields.getOrDefault("selected", List.of()),
+                    field.apply("resolution"),
+                    field.apply("evidence"),
+                    field.apply("reason"));
+        }
+
+        /** Parses all selected values, so that a malformed one refuses the form before anything is stored. */
+        List<MatchResult> parseSelected(Pattern form) {
+            if (selected.isEmpty() || selected.size() > BulkForms.MAX_ROWS) {
+                throw DeskProblem.DESK_FORM.exception("many.select_some", BulkForms.MAX_ROWS);
+            }
+            List<Matcher> values =
+                    selected.stream().distinct().map(form::matcher).toList();
+            if (!values.stream().allMatch(Matcher::matches)) {
+                throw DeskProblem.DESK_FORM.exception("many.damaged");
+            }
+            return List.copyOf(values);
+        }
+    }
+
+    @GetMapping("/desk/many")
+    ModelAndView form(
+            @RequestParam String cause,
+            @RequestParam @Nullable Long batch,
+            @RequestParam(defaultValue = "true") boolean all,
+            @RequestParam(defaultValue = "") String only,
+            CurrentUser user) {
+        return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
+                .addObject("all", all && only.isEmpty());
+    }
+
+    @PostMapping("/desk/many/decide")
+    ModelAndView decide(
+            @RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
+        Form form = Form.of(cause, fields);
+        return runOrShowFormAgain(form, user, () -> {
+            List<MatchResult> refunds = form.parseSelected(CALLER_KEY_VERSION);
+            if (form.resolution().isEmpty()) {
+                throw DeskProblem.DESK_FORM.exception("form.choose");
+            }
+            ResolutionBody.requireText("evidence", form.evidence());
+            ResolutionBody.requireText("reason", form.reason());
+            return resultsPageWithSummary(refunds.stream()
+                    .map(refund -> decideOne(refund, form, user))
+                    .toList());
+        });
+    }
+
+    private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
+        return tryDecision(refund.group(1), refund.group(2), user, () -> {
+            RefundKey key = RefundViewModels.parseKey(refund.group(1), refund.group(2));
+            return service.applyOrPropose(
+                    new Subject.OfRefund(key),
+                    ResolutionBody.withoutDetails(form.resolution(), refund.group(3), form.evidence(), form.reason()),
+                    user.name());
+        });
+    }
+
+    @PostMapping("/desk/many/approve")
+    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
+        Form form = Form.of(OpenReview.PROPOSED, fields);
+        return runOrShowFormAgain(form, user, () -> {
+            Map<Long, String> effects = new HashMap<>();
+            form.parseSelected(PROPOSAL_ID_AND_EFFECT)
+                    .forEach(value -> effects.put(Long.valueOf(value.group(1)), value.group(2)));
+            return resultsPageWithSummary(reviews.proposals(List.copyOf(effects.keySet())).stream()
+                    .map(proposal -> tryDecision(
+                            proposal.caller(),
+                            Objects.requireNonNullElse(
+                                    proposal.operationKey(),
+                                    message("common.about_payment", String.valueOf(proposal.paymentId()))),
+                            user,
+                            () -> service.approve(proposal.id(), effects.getOrDefault(proposal.id(), ""), user.name())))
+                    .toList());
+        });
+    }
+
+    @PostMapping("/desk/many/clear/{cause:returned|unpaid|orphans|events}")
+    ModelAndView clearFromInbox(
+            @PathVariable String cause,
+            @RequestParam MultiValueMap<String, String> fields,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        Form form = Form.of(cause, fields);
+        return runOrShowFormAgain(form, user, () -> {
+            String reason = ResolutionBody.requireText("reason", form.reason());
+            int done = switch (cause) {
+                case String word
+                when BulkForms.FOLLOW_UPS.contains(word) ->
+                    workList.markHandled(selectedIds(form), user.name(), reason);
+                case BulkForms.UNMATCHED_REPORTS -> reviews.dismissOrphans(selectedIds(form), user.name(), reason);
+                default ->
+                    events.retryDeadEvents(
+                            form.parseSelected(Pattern.compile(".{1,64}")).stream()
+                                    .map(MatchResult::group)
+                                    .toList(),
+                            user.name(),
+                            reason);
+            };
+            LOG.info("{} of {} were cleared", done, cause);
+            int skipped = form.selected().size() - done;
+            Notice.flashSuccess(
+                    redirect,
+                    Messages.joinSentences(
+                            message("many.done", form.selected().size()),
+                            skipped == 0 ? "" : message("many.skipped", skipped)));
+            return new ModelAndView("redirect:/desk");
+        });
+    }
+
+    private static List<Long> selectedIds(Form form) {
+        return form.parseSelected(ID).stream()
+                .map(id -> Long.valueOf(id.group()))
+                .toList();
+    }
+
+    private static Result tryDecision(
+            String caller, String key, CurrentUser user, Supplier<ReviewService.Outcome> decision) {
+        try {
+            ReviewService.Outcome outcome = decision.get();
+            LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
+            boolean waits = !outcome.status().equals("applied");
+            return new Result(
+                    caller, key, true, waits, Message.of(waits ? message("many.waits") : message("many.applied")));
+        } catch (ProblemException refused) {
+            return new Result(caller, key, false, false, Message.refusal(refused, user));
+        }
+    }
+
+    /** Refreshes the results page, and changes nothing. It is a POST because the refunds' keys would not fit into a URL. */
+    @PostMapping("/desk/many/results")
+    ModelAndView refreshResults(@RequestParam MultiValueMap<String, String> fields) {
+        return resultsPage(fields.getOrDefault("refund", List.of()).stream()
+                .limit(BulkForms.MAX_ROWS)
+                .map(refund -> (refund + "/").split("/", -1))
+                .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))
+                .map(parts -> new Result(parts[0], parts[1], true, false, Message.of("")))
+                .toList());
+    }
+
+    private ModelAndView resultsPageWithSummary(List<Result> results) {
+        long refused = results.stream().filter(result -> !result.saved()).count();
+        String text = Messages.joinSentences(
+                message("many.saved", results.size() - refused, results.size()),
+                results.stream().anyMatch(Result::awaitsApproval) ? message("many.ask_colleague") : "",
+                refused == 0 ? "" : message("many.others_first"));
+        return resultsPage(results).addObject(Notice.ATTRIBUTE, new Notice(refused == 0, text));
+    }
+
+    private ModelAndView resultsPage(List<Result> results) {
+        List<ResultRow> lines = results.stream()
+                .sorted(Comparator.comparing(Result::saved))
+                .map(result -> new ResultRow(result, views.find(result.caller(), result.key())))
+                .toList();
+        Map<String, Long> counts = lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.refund()))
+                .collect(Collectors.groupingBy(Labels::badge, TreeMap::new, Collectors.counting()));
+        return new ModelAndView("many-results", Map.of("lines", lines, "counts", counts));
+    }
+
+    private ModelAndView runOrShowFormAgain(Form form, CurrentUser user, Supplier<ModelAndView> action) {
+        try {
+            return action.get();
+        } catch (ProblemException refused) {
+            return DecisionForm.withRefusal(formPage(form, user).addObject("all", false), refused, user);
+        }
+    }
+
+    private ModelAndView formPage(Form form, CurrentUser user) {
+        return new ModelAndView(
+                "many",
+                Map.of(
+                        "form",
+                        form,
+                        "bulk",
+                        forms.forCause(form.cause(), form.batch(), user),
+                        "allowed",
+                        BulkForms.isAvailableTo(form.cause(), user)));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.refundfence.app.desk.review;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.AmountField;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.refund.RefundViewModel;
+import dev.refundfence.app.desk.refund.TotalsAroundSend;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.http.ProblemException;
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * The form fields of an operator's decision (a resolution) about a refund or a payment, as typed. The browser also sends the fields of the
+ * resolutions that were not chosen, and those are ignored.
+ *
+ * @param version the {@link ReviewState#version} of the facts that the page showed
+ * @param amount in major units
+ * @param lost the amount that a dispute took, in major units; empty if the dispute was won
+ * @param selectedId the id of the payout, open question or dispute to which the resolution applies. It is read from the HTML field whose
+ *     name is the chosen resolution
+ */
+public record DecisionForm(
+        String resolution,
+        String version,
+        String evidence,
+        String reason,
+        String amount,
+        String lost,
+        String currency,
+        String providerRefundId,
+        String selectedId) {
+
+    public static final DecisionForm EMPTY = of(Map.of());
+    private static final String ID = "\\d{1,18}";
+
+    public static DecisionForm of(Map<String, String> fields) {
+        UnaryOperator<String> field = name -> fields.getOrDefault(name, "").strip();
+        return new DecisionForm(
+                field.apply("resolution"),
+                field.apply("version"),
+                field.apply("evidence"),
+                field.apply("reason"),
+                field.apply("amount"),
+                field.apply("lost"),
+                field.apply("currency").toUpperCase(Locale.ROOT),
+                field.apply("providerRefundId"),
+                field.apply(field.apply("resolution")));
+    }
+
+    /**
+     * The form as it is first shown, which is normally empty. A provider without idempotency keys shows only a payment's refunded total, so
+     * the operator has no amount and refund id to copy. For a refund in review there, the form is prefilled with both, unless the total is
+     * still pending.
+     */
+    public static DecisionForm prefilledFor(RefundViewModel view) {
+        TotalsAroundSend totals = view.totalsAroundSend();
+        if (totals == null || totals.isUnsettled() || !view.isInReview()) {
+            return EMPTY;
+        }
+        BigDecimal sent = BigDecimal.valueOf(
+                totals.sentMinor(), Money.decimals(view.refund().currency()));
+        return of(Map.of(
+                "providerRefundId",
+                totals.bookingId(),
+                "amount",
+                sent.stripTrailingZeros().toPlainString()));
+    }
+
+    /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
+    public ResolutionBody toResolutionBody(String paymentCurrency) {
+        Resolution chosen = Stream.of(Resolution.values())
+                .filter(known -> known.word().equals(resolution))
+                .findAny()
+                .orElseThrow(() -> DeskProblem.DESK_FORM.exception("form.choose"));
+        boolean confirmsPaid = chosen == Resolution.CONFIRM_SUCCEEDED;
+        String otherCurrency = confirmsPaid && !currency.isEmpty() ? currency : null;
+        Long minor = switch (chosen) {
+            case CONFIRM_SUCCEEDED, RECORD_TRANSFER ->
+                AmountField.parseMinor(amount, Objects.requireNonNullElse(otherCurrency, paymentCurrency));
+            case CLOSE_DISPUTE -> lost.isEmpty() ? null : AmountField.parseMinor(lost, paymentCurrency);
+            default -> null;
+        };
+        boolean namesOutflow = chosen == Resolution.ALREADY_PAID
+                || chosen == Resolution.CONFIRM_OUTFLOW
+                || chosen == Resolution.DISMISS_OUTFLOW;
+        return new ResolutionBody(
+                resolution,
+                version,
+                evidence,
+                reason,
+                confirmsPaid ? providerRefundId : null,
+                minor,
+                otherCurrency,
+                namesOutflow ? Long.valueOf(selectedId(ID)) : null,
+                chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(selectedId(ID)) : null,
+                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
+    }
+
+    /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */
+    public DecisionForm withChoiceClearedIfOutdated(ReviewState now) {
+        return version.equals(now.version())
+                ? this
+                : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");
+    }
+
+    public static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
+        Notice.flashSuccess(
+                redirect, outcome.status().equals("applied") ? message("decide.applied") : message("decide.saved"));
+    }
+
+    public static ModelAndView withRefusal(ModelAndView page, ProblemException refused, CurrentUser user) {
+        page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
+        return page.addObject(
+                Notice.ATTRIBUTE,
+                Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));
+    }
+
+    private String selectedId(String pattern) {
+        if (!selectedId.matches(pattern)) {
+            throw DeskProblem.DESK_FORM.exception("form.choose_which");
+        }
+        return selectedId;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.refundfence.app.operator;
+
+import dev.refundfence.http.Problem;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.RequestReader;
+import jakarta.servlet.http.HttpServletRequest;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+
+/**
+ * Security checks for every operator request. A logged-in browser also sends the password with requests from other sites (CSRF), so the
+ * password alone does not prove the operator's intent. Each check returns null if the request passes.
+ */
+public final class RequestSecurityChecks {
+
+    // Values of Sec-Fetch-Site. "none": the user typed the address. "same-site" would admit other ports and subdomains.
+    private static final Set<String> ALLOWED_FETCH_SITES = Set.of("same-origin", "none");
+
+    private RequestSecurityChecks() {}
+
+    /** Refuses a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
+    public static @Nullable Problem checkTls(HttpServletRequest request) {
+        InetAddress from = remoteAddress(request);
+        // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent
+        // the request.
+        boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
+        return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
+                ? null
+                : OperatorProblem.HTTPS_REQUIRED.toProblem(
+                        "passwords are taken only over https or from this machine;"
+                                + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
+    }
+
+    public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
+        String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
+        boolean isSameOrigin = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
+                && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
+                        .allMatch(own::equalsIgnoreCase);
+        return isSameOrigin
+                ? null
+                : OperatorProblem.ORIGIN_FOREIGN.toProblem("requests from pages of other sites are refused");
+    }
+
+    /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
+    public static @Nullable Problem checkContentType(HttpServletRequest request) {
+        boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
+                && (RequestReader.isCsv(request.getContentType()) || RequestReader.isExcel(request.getContentType()));
+        return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
+                ? null
+                : RequestProblem.MEDIA_TYPE_UNSUPPORTED.toProblem(
+                        "send Content-Type: application/json, or text/csv for a file");
+    }
+
+    /** The sender's IP address, by which failed logins are limited. */
+    public static String remoteIp(HttpServletRequest request) {
+        InetAddress address = remoteAddress(request);
+        return address == null ? "unknown" : address.getHostAddress();
+    }
+
+    /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
+    private static @Nullable InetAddress remoteAddress(HttpServletRequest request) {
+        String text = request.getRemoteAddr();
+        try {
+            // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
+            return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");
+        } catch (UnknownHostException noLiteral) {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.refundfence.app.operator.api;
+
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.http.StrictJson;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import java.security.Principal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Lists our undelivered events (webhooks to callers), and retries those whose delivery was given up (dead events). */
+@RestController
+@RequestMapping(path = "/operator/v1/events", produces = MediaType.APPLICATION_JSON_VALUE)
+class EventsController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EventsController.class);
+
+    private final UndeliveredEvents events;
+
+    EventsController(UndeliveredEvents events) {
+        this.events = events;
+    }
+
+    /** {@code passedOver} counts the ids that were skipped, because the event is unknown or not dead. */
+    record Redriven(int redriven, int passedOver) {}
+
+    /**
+     * Lists the events that are not delivered (see docs/how-to/events.md).
+     *
+     * @param state Either {@code dead} (retries have run out; the longest dead first) or {@code waiting} (the next one due first).
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    @GetMapping
+    OperatorPage<UndeliveredEvent> listEvents(
+            @RequestParam(defaultValue = "dead") String state,
+            @RequestParam(defaultValue = "50") String limit,
+            @RequestParam @Nullable String cursor) {
+        int pageSize = OperatorPage.parseLimit(limit);
+        List<UndeliveredEvent> items = switch (state) {
+            case "dead" -> events.dead(OperatorPage.parseCursor(cursor), pageSize);
+            case "waiting" -> events.waiting(OperatorPage.parseCursor(cursor), pageSize);
+            default -> throw OperatorPage.invalidParameter("state must be dead or waiting");
+        };
+        return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
+    }
+
+    /** Retries the delivery of dead events, whose retries had run out. Ids that are unknown or not dead are skipped. */
+    @PostMapping("/redrive")
+    Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
+        List<String> wanted = body.validEventIds();
+        int redriven =
+                events.retryDeadEvents(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
+        LOG.info("{} of {} events were redriven", redriven, wanted.size());
+        return new Redriven(redriven, wanted.size() - redriven);
+    }
+
+    private static PageCursor cursorOf(UndeliveredEvent event) {
+        Instant time = event.deadAt() == null ? event.nextTryAt() : event.deadAt();
+        return new PageCursor(Objects.requireNonNull(time, "an undelivered event is dead or due"), event.id());
+    }
+
+    /**
+     * The events to deliver again after their retries ran out, and the reason.
+     *
+     * @param eventIds The ids of 1 to 500 events.
+     * @param reason Why, in at most 500 characters.
+     */
+    record RedriveBody(
+            @Nullable List<@Nullable String> eventIds,
+            @Nullable String reason) {
+
+        static final int MAX_EVENTS = 500;
+
+        List<String> validEventIds() {
+            if (eventIds == null || eventIds.isEmpty() || eventIds.size() > MAX_EVENTS) {
+                throw StrictJson.invalid("event_ids must be 1 to " + MAX_EVENTS + " ids of events");
+            }
+            // A null id is skipped like any unknown id.
+            return eventIds.stream().filter(Objects::nonNull).toList();
+        }
+    }
+}

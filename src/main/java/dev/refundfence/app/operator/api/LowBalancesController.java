@@ -1,0 +1,59 @@
+package dev.refundfence.app.operator.api;
+
+import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import java.security.Principal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Shows where our balance at a provider is too low to pay refunds, and releases the waiting refunds once money was added. */
+@RestController
+@RequestMapping(path = "/operator/v1/low-balances", produces = MediaType.APPLICATION_JSON_VALUE)
+class LowBalancesController {
+
+    private final LowBalances balances;
+    private final ProviderService service;
+
+    LowBalancesController(LowBalances balances, ProviderService service) {
+        this.balances = balances;
+        this.service = service;
+    }
+
+    /**
+     * The report of a top-up, after which the waiting refunds are sent again.
+     *
+     * @param reason Why, in at most 500 characters, such as the reference of the bank transfer.
+     */
+    record TopUpBody(@Nullable String reason) {}
+
+    /**
+     * Lists the refunds that wait for a top-up of our balance at their provider, summed by provider and currency (see
+     * docs/how-to/operate.md).
+     */
+    @GetMapping
+    OperatorPage<LowBalance> listLowBalances() {
+        return new OperatorPage<>(balances.list(), null);
+    }
+
+    /**
+     * Reports a top-up of the balance at a provider. Returns the sums of the refunds that waited for it, which are now sent in the
+     * background.
+     */
+    @PostMapping("/{provider}/topped-up")
+    OperatorPage<LowBalance> reportTopUp(
+            @PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {
+        List<LowBalance> waiting = balances.list().stream()
+                .filter(low -> low.provider().equals(provider))
+                .toList();
+        service.reportTopUp(provider, body.reason(), operator.getName());
+        return new OperatorPage<>(waiting, null);
+    }
+}

@@ -1,0 +1,205 @@
+package dev.refundfence.app.operator.api;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Orphans;
+import dev.refundfence.engine.review.Orphans.Orphan;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.http.Created;
+import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
+import dev.refundfence.http.StrictJson;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import java.security.Principal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * The API with which operators see and decide refunds in manual review. {@link OperatorApiConfiguration} has already authenticated the
+ * operator and checked the role.
+ */
+@RestController
+@RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
+class ReviewController {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReviewController.class);
+
+    private final Reviews reviews;
+    private final WorkList workList;
+    private final RefundQueries refunds;
+    private final ReviewService service;
+
+    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service) {
+        this.reviews = reviews;
+        this.workList = workList;
+        this.refunds = refunds;
+        this.service = service;
+    }
+
+    record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
+
+    record RefundResponse(
+            @JsonUnwrapped RefundDetails details,
+            @JsonUnwrapped ReviewStateResponse reviewState) {}
+
+    record Dismissed(int dismissed) {}
+
+    /**
+     * Lists the refunds and payments that wait for an operator's decision, the longest waiting first.
+     *
+     * @param reason Only reviews with this reason. Refunds that are held for approval have {@code held_approval}.
+     * @param provider Only reviews at this provider.
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    @GetMapping("/reviews")
+    OperatorPage<ListedReview> listReviews(
+            @RequestParam @Nullable String reason,
+            @RequestParam @Nullable String provider,
+            @RequestParam(defaultValue = "50") String limit,
+            @RequestParam @Nullable String cursor) {
+        int pageSize = OperatorPage.parseLimit(limit);
+        PageCursor after = OperatorPage.parseCursor(cursor);
+        // A decision is refused unless it quotes the item's current version. So read the versions first and the list
+        // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
+        // have not seen.
+        Map<Subject, String> versions = new HashMap<>();
+        workList.awaitingDecision(reason, provider, after, pageSize)
+                .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
+        OperatorPage<OpenReview> page = OperatorPage.of(
+                workList.awaitingDecision(reason, provider, after, pageSize),
+                pageSize,
+                last -> new PageCursor(last.since(), last.id()).text());
+        List<ListedReview> items = page.items().stream()
+                .map(review ->
+                        new ListedReview(review, versions.computeIfAbsent(review.subject(), this::currentVersion)))
+                .toList();
+        return new OperatorPage<>(items, page.nextCursor());
+    }
+
+    private String currentVersion(Subject subject) {
+        return service.reviewStateOrThrow(subject).version();
+    }
+
+    /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
+    @GetMapping("/refunds/{caller}/{operationKey}")
+    RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
+        RefundKey key = parseRefundKey(caller, operationKey);
+        // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
+        // the details would let an operator decide on a change that they have not seen.
+        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
+        RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
+        return new RefundResponse(details, reviewState);
+    }
+
+    /**
+     * Lists the orphans: what providers have reported that belongs to no payment of ours. A page may be short
+     * and still have a {@code next_cursor}.
+     *
+     * @param limit The size of the page, from 1 to 500.
+     * @param cursor The {@code next_cursor} of the page before.
+     */
+    @GetMapping("/orphans")
+    OperatorPage<Orphan> listOrphans(
+            @RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
+        int pageSize = OperatorPage.parseLimit(limit);
+        Orphans.Page page = reviews.orphans(OperatorPage.parseNumber("cursor", cursor), pageSize);
+        return new OperatorPage<>(
+                page.items(), page.next() == null ? null : page.next().toString());
+    }
+
+    /**
+     * The orphans to dismiss, and the reason.
+     *
+     * @param ids The ids of 1 to 500 orphans.
+     * @param reason Why, in at most 500 characters.
+     */
+    record DismissBody(List<@Nullable Long> ids, @Nullable String reason) {}
+
+    /** Takes orphans (providers' reports that match no payment of ours) off the operators' list. */
+    @PostMapping("/orphans/dismiss")
+    Dismissed dismissOrphans(@RequestBody(required = true) DismissBody body, Principal operator) {
+        List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
+        if (ids.isEmpty() || ids.size() > Reviews.MAX_PAGE_SIZE) {
+            throw StrictJson.invalid("ids must be 1 to " + Reviews.MAX_PAGE_SIZE + " ids of orphans");
+        }
+        int dismissed =
+                reviews.dismissOrphans(ids, operator.getName(), ResolutionBody.requireText("reason", body.reason()));
+        LOG.info("{} orphans were dismissed", dismissed);
+        return new Dismissed(dismissed);
+    }
+
+    /** Submits an operator's decision about a refund. It is applied at once, unless it needs a second operator's approval. */
+    @PostMapping("/reviews/{caller}/{operationKey}/resolutions")
+    @ResponseStatus(HttpStatus.CREATED)
+    ResponseEntity<ReviewService.Outcome> resolveRefund(
+            @PathVariable String caller,
+            @PathVariable String operationKey,
+            @RequestBody(required = true) ResolutionBody body,
+            Principal operator) {
+        ReviewService.Outcome outcome = service.applyOrPropose(
+                new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
+        return Created.at("/operator/v1/refunds/" + caller + "/" + operationKey).body(outcome);
+    }
+
+    /**
+     * The approval of a decision that another operator has proposed.
+     *
+     * @param effect The text that says what the decision does, exactly as it was shown to the approver.
+     */
+    record ApprovalBody(String effect) {}
+
+    /** Approves and applies a decision that another operator has proposed. A refund that is held for approval is then sent. */
+    @PostMapping("/resolutions/{id}/approve")
+    ReviewService.Outcome approveProposal(
+            @PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
+        return service.approve(OperatorPage.parseNumber("id", id), body.effect(), operator.getName());
+    }
+
+    /**
+     * The rejection of a decision that awaits approval.
+     *
+     * @param reason Why, in at most 500 characters.
+     */
+    record RejectionBody(@Nullable String reason) {}
+
+    /** Rejects a decision that awaits approval, or withdraws your own. A refund that is held for approval is cancelled. */
+    @PostMapping("/resolutions/{id}/reject")
+    ReviewService.Outcome rejectProposal(
+            @PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
+        return service.reject(OperatorPage.parseNumber("id", id), body.reason(), operator.getName());
+    }
+
+    /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */
+    static RefundKey parseRefundKey(String caller, String operationKey) {
+        if (!Caller.isValid(caller) || !OperationKey.isValid(operationKey)) {
+            throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund of this name");
+        }
+        return new RefundKey(new Caller(caller), new OperationKey(operationKey));
+    }
+}

@@ -1,0 +1,107 @@
+package dev.refundfence.app.operator.api;
+
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.Statement;
+import dev.refundfence.http.RequestReader;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.security.Principal;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Takes providers' settlement files, and shows each file's statement: how it differs from our records. */
+@RestController
+@RequestMapping(path = "/operator/v1/settlements", produces = MediaType.APPLICATION_JSON_VALUE)
+class SettlementController {
+
+    private final Settlements settlements;
+
+    SettlementController(Settlements settlements) {
+        this.settlements = settlements;
+    }
+
+    /**
+     * An operator's explanation of one difference between a settlement file and our records.
+     *
+     * @param providerRefundId The provider's id that the difference is listed under.
+     * @param digest The digest that was shown with the difference. It changes when the difference does.
+     * @param reason Why, in at most 500 characters.
+     */
+    record ExplanationBody(String providerRefundId, String digest, String reason) {}
+
+    record Explained(String status) {}
+
+    /**
+     * Takes a provider's settlement file and compares it with our records. The body is the file as it was downloaded, with
+     * {@code Content-Type: text/csv}.
+     *
+     * @param name The file's name, for display.
+     * @param force Whether to accept a file that seems to be cut off or to belong to another account. Its statement records that.
+     * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is refused.
+     */
+    @PostMapping("/{provider}")
+    @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
+    @ApiResponse(responseCode = "200", description = "Compared")
+    @ApiResponse(responseCode = "202", description = "Still being stored or compared")
+    ResponseEntity<SettlementFile> uploadSettlementFile(
+            @PathVariable String provider,
+            @RequestParam(defaultValue = "") String name,
+            @RequestParam(defaultValue = "false") boolean force,
+            @RequestParam(required = false) @Nullable String refunds,
+            HttpServletRequest request,
+            Principal operator)
+            throws IOException {
+        RequestReader.requireCsv(request);
+        var options = new Settlements.UploadOptions(
+                name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
+        SettlementFile file = settlements.upload(provider, request.getInputStream(), options, operator.getName());
+        return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
+                .body(file);
+    }
+
+    /**
+     * Shows a settlement file. Its state is {@code storing}, {@code comparing}, {@code done} or {@code interrupted}. Upload an
+     * interrupted file again.
+     */
+    @GetMapping("/{id}")
+    SettlementFile getSettlementFile(@PathVariable String id) {
+        return settlements.fileOrThrow(OperatorPage.parseNumber("id", id));
+    }
+
+    /**
+     * Shows how a settlement file differs from our records, as {@code ./refunds settlement --json} does. It lists up to 2,000 open and
+     * 2,000 other differences of each kind; {@code counts} has the full numbers.
+     *
+     * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
+     */
+    @GetMapping("/{id}/statement")
+    Statement getStatement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
+        return settlements.statement(OperatorPage.parseNumber("id", id), since);
+    }
+
+    /** Closes an open difference with the operator's explanation. It changes no amount. */
+    @PostMapping("/{id}/explanations")
+    Explained explainDifference(
+            @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
+        settlements.recordExplanation(
+                OperatorPage.parseNumber("id", id),
+                body.providerRefundId(),
+                body.digest(),
+                body.reason(),
+                operator.getName());
+        return new Explained("explained");
+    }
+}

@@ -1,5 +1,0 @@
-/** The operator API: reviews, resolutions, provider controls, settlement files and undelivered events. */
-@NullMarked
-package dev.refundfence.app.reviews;
-
-import org.jspecify.annotations.NullMarked;

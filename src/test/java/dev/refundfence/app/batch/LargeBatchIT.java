@@ -1,0 +1,137 @@
+package dev.refundfence.app.batch;
+
+import static dev.refundfence.app.batch.BatchScene.TICKET_MINOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.Batch;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A file of 100,000 tickets says 4.50 for 45.00, and is cancelled after 300 refunds. The corrected file has the same keys in reverse order.
+ * It is checked in full, but paying it all would take hours, so by default it is cancelled after 1,000 refunds. Seconds and memory are
+ * printed, and not judged. Money is counted at a provider that ignores idempotency keys.
+ */
+@Tag("service")
+@Tag("long")
+@Tag("batches")
+class LargeBatchIT {
+    private static final int LINES = Integer.getInteger("large.lines", 100_000);
+    private static final int CORRECTED_TO_PAY = Integer.getInteger("large.pay", 1_000);
+    // Adyen's payments cannot be read, so no rate limit slows the check down.
+    private static final String PROVIDER = System.getProperty("large.provider", "adyen");
+    // In requests a second.
+    private static final int LIMIT = Integer.getInteger("large.limit", 20);
+    private static final int WRONG_TO_PAY = Math.min(300, LINES / 10);
+    private static final long WRONG_MINOR = 450;
+    private static final Duration HEAP_INTERVAL = Duration.ofSeconds(10);
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path folder;
+
+    private BatchScene scene;
+
+    @Test
+    void a_cancel_leaves_nearly_all_keys_to_the_corrected_file() throws Exception {
+        String limit = "REFUNDS_PROVIDERS_" + PROVIDER.toUpperCase(Locale.ROOT) + "_REQUESTS_PER_SECOND";
+        try (FakeProvider fake = FakeProvider.start(PROVIDER);
+                BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), Map.of(limit, "" + LIMIT))) {
+            scene = started;
+            fake.violate(ContractViolation.IGNORES_KEYS);
+            List<String> payments = measure("capturing the payments", () -> scene.capture(PROVIDER, LINES));
+
+            Batch wrong = measure(
+                    "checking the wrong file", () -> scene.uploadAndAwaitPreview(PROVIDER, payments, WRONG_MINOR));
+            assertThat(payableLines(wrong)).isEqualTo(LINES);
+            measure("paying " + WRONG_TO_PAY + " of its lines", () -> startAndPay(wrong, WRONG_TO_PAY));
+            Batch cancelled = measure("its cancel, until the batch has ended", () -> cancel(wrong));
+            long paidWrongly = cancelled.linesByOutcome().get("paid");
+            long usedKeys = scene.countRefunds(wrong.id(), "TRUE");
+            System.out.printf(
+                    "%d lines were paid, and %d more keys are used up%n", paidWrongly, usedKeys - paidWrongly);
+            assertThat(cancelled.linesByOutcome()).containsEntry("cancelled", LINES - paidWrongly);
+            // Only the few seconds of lines that are queued.
+            assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(Math.max(20, 5 * LIMIT));
+
+            Batch corrected = measure(
+                    "checking the corrected file",
+                    () -> scene.uploadAndAwaitPreview(PROVIDER, payments.reversed(), TICKET_MINOR));
+            System.out.println("its preview: " + corrected.linesByVerdict() + ", " + corrected.totals());
+            long payable = payableLines(corrected);
+            assertThat(payable).isBetween(LINES - usedKeys, LINES - paidWrongly);
+            long toPay = Math.min(CORRECTED_TO_PAY, payable);
+            measure("paying " + toPay + " of its lines", () -> startAndPay(corrected, toPay));
+            if (toPay < payable) {
+                measure("its cancel, until the batch has ended", () -> cancel(corrected));
+            }
+            scene.awaitEnd(corrected.id());
+            long paid = scene.status(corrected.id()).linesByOutcome().get("paid");
+            // Whatever the application still had under way has reached the provider after this.
+            scene.stack.application().stop();
+
+            Map<List<Long>, Long> atProvider = scene.countByRefunds(PROVIDER, payments);
+            System.out.println("payments at " + PROVIDER + ", by their refunds: " + atProvider);
+            atProvider.remove(List.<Long>of());
+            assertThat(atProvider).isEqualTo(Map.of(List.of(WRONG_MINOR), paidWrongly, List.of(TICKET_MINOR), paid));
+            assertThat(scene.number("SELECT COUNT(*) FROM refund_transitions WHERE to_state = 'manual_review'"))
+                    .isZero();
+            assertThat(scene.number("SELECT COUNT(*) FROM cases")).isZero();
+        }
+    }
+
+    private static long payableLines(Batch preview) {
+        return preview.linesByVerdict().getOrDefault("ready", 0L);
+    }
+
+    private Batch startAndPay(Batch preview, long lines) {
+        scene.start(preview);
+        scene.awaitPaid(preview.id(), lines);
+        return preview;
+    }
+
+    private Batch cancel(Batch running) {
+        scene.cancel(running.id());
+        return scene.status(running.id());
+    }
+
+    /** Prints how long the step takes, and the application's largest live heap during it and at its end. */
+    private <T> T measure(String title, Callable<T> step) throws Exception {
+        var ended = new CountDownLatch(1);
+        try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            Future<Double> heap = thread.submit(() -> {
+                double most = 0;
+                boolean isLast = false;
+                while (!isLast) {
+                    isLast = ended.await(HEAP_INTERVAL.toSeconds(), TimeUnit.SECONDS);
+                    most = Math.max(most, scene.stack.application().liveHeapMebibytes());
+                }
+                return most;
+            });
+            long began = System.nanoTime();
+            T result;
+            try {
+                result = step.call();
+            } finally {
+                ended.countDown();
+            }
+            double seconds = (System.nanoTime() - began) / 1e9;
+            System.out.printf(Locale.ROOT, "%s: %.1f s, live heap at most %.0f MiB%n", title, seconds, heap.get());
+            return result;
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package dev.refundfence.app.batch;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A nightly job submits a file of refunds, is killed and runs again. The result is checked at the ledger. */
+@Tag("service")
+@Tag("long")
+@Tag("files")
+class SubmitIT {
+
+    private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
+    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2);
+
+    @TempDir
+    private Path home;
+
+    private Stack stack;
+    private Shop shop;
+    private CommandFixture house;
+
+    @BeforeEach
+    void start() {
+        stack = Stack.start(
+                Progress.printingTo(System.out),
+                StackPlan.temporary(home.resolve(".cache/stack")),
+                DatabaseStartup::migrate);
+        shop = Shop.at(stack, stack.caller().caller());
+        house = new CommandFixture(home, stack.addresses());
+    }
+
+    @AfterEach
+    void stop() {
+        house.close();
+        shop.close();
+        stack.close();
+    }
+
+    @Test
+    void command_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 5_000));
+        int accepted = batch.lines() - batch.refused();
+        IntStream.range(0, batch.payments())
+                .forEach(i -> shop.captureAtLedger(NightlyFile.payment(i), NightlyFile.CAPTURED, NightlyFile.CURRENCY));
+        Path file = batch.write(home.resolve("refunds.csv"));
+
+        // While sends are paused, the command cannot end before it is killed.
+        shop.allowSends(false);
+        killOnceStarted(file, batch.lines());
+        shop.allowSends(true);
+
+        // This run finds the batch, or makes a new one if that has ended already.
+        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
+                .contains("lines not paid: " + batch.refused() + ";")
+                .endsWith("exit 1");
+        assertThat(moved(batch)).isEqualTo(accepted);
+
+        // The batch has ended with refused lines, so the same file is now a new batch.
+        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
+                .contains(accepted + " skipped", "lines not paid: " + batch.refused() + ";")
+                .doesNotContain("uploaded before");
+        assertThat(shop.count("ready") + shop.count("running")).isZero();
+        assertThat(moved(batch)).isEqualTo(accepted);
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    @Test
+    void huge_file_is_checked_and_takes_only_the_keys_that_are_about_to_be_sent() throws Exception {
+        // Without Temporal nothing is sent, and no worker competes for the machine.
+        stack.temporal().close();
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 75_000));
+
+        killOnceStarted(batch.write(home.resolve("refunds.csv")), batch.lines());
+
+        assertThat(shop.storedRefunds("batch-")).isBetween(1L, 10L);
+    }
+
+    private void killOnceStarted(Path file, int lines) throws Exception {
+        Map<String, String> who = Map.of(
+                "REFUNDS_URL", stack.applicationUrl(),
+                "REFUNDS_CALLER", stack.caller().caller(),
+                "REFUNDS_SECRET", stack.caller().secret());
+        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--pay-repeats", file);
+        try {
+            awaits(
+                    lines,
+                    () -> shop.updates
+                            .sql("SELECT COUNT(*) FROM batch_verdicts")
+                            .query(Long.class)
+                            .single());
+            awaits(1, () -> shop.storedRefunds("batch-"));
+        } finally {
+            first.destroyForcibly();
+        }
+        assertThat(first.waitFor()).isEqualTo(128 + 9);
+    }
+
+    /** How many refunds took money at the ledger. */
+    private long moved(NightlyFile batch) {
+        return IntStream.range(0, batch.payments())
+                .mapToLong(i -> shop.movedAtLedger(NightlyFile.payment(i)).stream()
+                        .filter(minor -> minor > 0)
+                        .count())
+                .sum();
+    }
+
+    /** Waits until the count is reached. Fails only if it stops rising, so that a slow machine does not fail the test. */
+    private static void awaits(long wanted, LongSupplier counted) {
+        long before = -1;
+        Instant limit = Instant.MAX;
+        for (long now = counted.getAsLong(); now < wanted; now = counted.getAsLong()) {
+            if (now > before) {
+                before = now;
+                limit = Instant.now().plus(LONGEST_STANDSTILL);
+            }
+            assertThat(Instant.now())
+                    .as("%d of %d, and no more come", now, wanted)
+                    .isBefore(limit);
+            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
+        }
+    }
+}

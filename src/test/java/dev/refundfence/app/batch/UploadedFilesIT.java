@@ -1,0 +1,280 @@
+package dev.refundfence.app.batch;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Batch;
+import dev.refundfence.client.BatchClient;
+import dev.refundfence.client.Export;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A file goes from the command line or the Java client to its result. What was paid is read at the provider. */
+@EndToEndTest
+@Tag("slow")
+class UploadedFilesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String CALLER = STACK.caller().caller();
+    private static final String HEADER =
+            "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
+
+    @TempDir
+    private Path folder;
+
+    @AutoClose
+    private final Shop shop = Shop.at(STACK, CALLER);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+
+    @Test
+    void caller_sees_the_preview_pays_and_corrects_the_result_file() throws IOException {
+        Path file = file(
+                line("upload_1", "all", "=1+1"), line("upload_2", "12,50", "late,=2+2"), line("upload_3", "1.500", ""));
+
+        assertThat(refunds("submit", file))
+                .contains(
+                        "to pay at stripe: 57.50 EUR in 2 refunds",
+                        "line 4 upload_3 amount_unreadable",
+                        "nothing was paid")
+                .endsWith("exit 4");
+        assertThat(shop.storedRefunds("upload_")).isZero();
+        String paid = refunds("submit", "--yes", file);
+        assertThat(paid)
+                .contains("uploaded before", "finished: 2 paid, 1 refused")
+                .endsWith("exit 1");
+
+        String result = Files.readString(folder.resolve("refunds.batch-" + id(paid) + ".result.csv"));
+        assertThat(result)
+                .contains(";all;'=1+1;EUR;paid;succeeded;45,00;45,00;EUR;re_", ";late,'=2+2;", ";EUR;refused;");
+        Files.writeString(file, result.replace(";1.500;", ";1,50;"));
+        assertThat(refunds("submit", "--yes", file))
+                .contains("finished: 1 paid, 2 skipped", "every line is paid")
+                .endsWith("exit 0");
+
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_1")).containsExactly(4_500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_2")).containsExactly(1_250L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_3")).containsExactly(150L);
+        var caller =
+                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+        assertThat(caller.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
+                .contains("upload_1", "upload_2")
+                .doesNotContain("upload_3");
+        assertThat(caller.get("/v1/refunds/upload_1").text("batch_id")).isEqualTo(id(paid));
+    }
+
+    @Test
+    void script_does_not_pay_a_second_export_with_new_keys_unless_it_says_so() throws IOException {
+        Path file = file(line("exported", "5", ""));
+        assertThat(refunds("submit", "--yes", file)).endsWith("exit 0");
+        Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
+
+        assertThat(refunds("submit", "--yes", file)).contains("--pay-repeats").endsWith("exit 4");
+        assertThat(refunds("submit", "--yes", "--skip-repeats", file)).endsWith("exit 1");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
+
+        assertThat(refunds("submit", "--yes", "--check-again", "--pay-repeats", file))
+                .endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L, 500L);
+    }
+
+    @Test
+    void check_again_after_the_end_keeps_the_earlier_result_and_its_own_waiting_preview() throws IOException {
+        Path file =
+                file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");
+        String first = refunds("submit", "--yes", file);
+        Path result = folder.resolve("refunds.batch-" + id(first) + ".result.csv");
+        String saved = Files.readString(result);
+        assertThat(first).contains("lines not paid: 2");
+        SharedStack.STRIPE.capture("pi_again_3", 4_500, "eur");
+
+        String preview = refunds("submit", "--check-again", file);
+        String started = refunds("submit", "--check-again", "--yes", file);
+
+        assertThat(preview).contains("batch " + id(started) + " has the unpaid lines");
+        assertThat(started).contains("batch " + id(started) + " has the unpaid lines", "finished: 1 paid, 1 refused");
+        assertThat(result).hasContent(saved);
+    }
+
+    @Test
+    void tickets_of_one_payment_are_not_skipped_in_silence() throws IOException {
+        SharedStack.STRIPE.capture("pi_tickets", 9_000, "eur");
+        Path export = Files.writeString(folder.resolve("tickets.csv"), "id,Price\npi_tickets,45\npi_tickets,45\n");
+        Function<String, String> preview = amount -> refunds(
+                "submit",
+                "--map=provider=stripe",
+                "--map=provider_payment_id_column=id",
+                "--map=currency=EUR",
+                "--map=occasion=Tickets",
+                amount,
+                export);
+
+        assertThat(preview.apply("--map=amount_column=Price")).contains("2 refused", "key_repeated", "item_column");
+        assertThat(preview.apply("--map=amount=45")).contains("1 duplicate", "REFUNDED ONCE");
+    }
+
+    @Test
+    void exports_of_the_same_payments_pay_once_in_any_order_format_and_form_of_id() throws IOException {
+        List.of("pi_export_1", "pi_export_2").forEach(payment -> SharedStack.STRIPE.capture(payment, 8_000, "eur"));
+        String declined = SharedStack.STRIPE.addFailedCharge("pi_export_1");
+        Path export = Files.writeString(folder.resolve("export.csv"), """
+                id,Amount,PaymentIntent ID,Status
+                %s,80.00,pi_export_1,Failed
+                ch_export_1,80.00,pi_export_1,Paid
+                ch_export_2,80.00,pi_export_2,Paid
+                """.formatted(declined));
+
+        String paid = refunds(
+                "submit",
+                "--yes",
+                "--map=provider=stripe",
+                "--map=provider_payment_id_column=id",
+                "--map=amount=20.00",
+                "--map=currency=EUR",
+                "--map=occasion=Late show",
+                export);
+        assertThat(paid)
+                .contains("40.00 EUR in 2 refunds", "for their status: 1; every other line is paid")
+                .endsWith("exit 0");
+        assertThat(refunds("submit", "--yes", folder.resolve("export.batch-" + id(paid) + ".result.csv")))
+                .contains("2 known, 1 left_out", "every other line is paid");
+
+        byte[] workbook = new Workbook(
+                        Workbook.row(1, "PaymentIntent ID", "id"),
+                        Workbook.row(2, "pi_export_2", "ch_export_2"),
+                        Workbook.row(3, "pi_export_1", "ch_export_1"))
+                .bytes();
+        Path second = Files.write(folder.resolve("second.xlsx"), workbook);
+        Export lateShow = Export.forOccasion("late-show").amount(new Money(2_000, "EUR"));
+        assertThat(checkedResult(second, lateShow.providerPaymentIdColumn("stripe", "id")))
+                .allMatch(line -> line.contains(",skipped,succeeded,20.00,20.00,EUR,re_"));
+        assertThat(checkedResult(
+                        second,
+                        lateShow.providerPaymentIdColumn("stripe", "PaymentIntent ID")
+                                .amount(new Money(2_500, "EUR"))))
+                .allMatch(line -> line.contains(",occasion_refunded,"));
+
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_export_1")).containsExactly(2_000L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_export_2")).containsExactly(2_000L);
+    }
+
+    /** The two lines of the export's result after its check. The batch is then cancelled. */
+    private List<String> checkedResult(Path file, Export export) throws IOException {
+        BatchClient batches = client();
+        long id = done(batches.upload(file, export, Duration.ofMinutes(1))).id();
+        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
+        Path result = folder.resolve("checked.csv");
+        done(batches.downloadResult(id, result, Duration.ofMinutes(1)));
+        done(batches.cancel(id));
+        return Files.readAllLines(result).subList(1, 3);
+    }
+
+    private static BatchClient client() {
+        return new HttpRefundClient(
+                        URI.create(STACK.applicationUrl()),
+                        CALLER,
+                        STACK.caller().secret())
+                .batches();
+    }
+
+    @Test
+    void operators_file_is_paid_only_after_another_operator_has_approved_it() throws IOException {
+        Path file = file(line("by_operator", "5", ""));
+        OperatorProbe operators = new OperatorProbe(STACK);
+
+        String uploaded = refunds("submit", "--yes", "--caller", CALLER, file);
+        String path = "/batches/" + id(uploaded);
+        String digest = "{\"digest\":\"" + operators.get(path).text("digest") + "\"}";
+
+        assertThat(uploaded).contains("must approve").endsWith("exit 4");
+        assertThat(refunds("submit", "--yes", "--caller", CALLER, file))
+                .contains("must approve")
+                .endsWith("exit 4");
+        IntakeClient caller =
+                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+        assertThat(caller.post("/v1" + path + "/start", null, digest).brief()).isEqualTo("403 approval_required");
+        assertThat(caller.get("/v1" + path).body().has("uploaded_by")).isFalse();
+        assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief())
+                .isEqualTo("403 role_missing");
+        assertThat(refunds("submit", "--caller", "nobody", file))
+                .contains("caller_unknown")
+                .endsWith("exit 2");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).isEmpty();
+
+        assertThat(operators
+                        .post(STACK.operators().second(), path + "/start", digest)
+                        .status())
+                .isEqualTo(200);
+        assertThat(refunds("submit", "--caller", CALLER, file)).endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).containsExactly(500L);
+    }
+
+    @Test
+    void java_client_previews_pauses_and_cancels() throws IOException {
+        BatchClient batches = client();
+        Duration timeout = Duration.ofMinutes(1);
+        assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");
+
+        long id =
+                done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
+        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
+        Batch checked = done(batches.status(id));
+        assertThat(checked.totals())
+                .containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR"), 1, 0, new Money(0, "EUR")));
+        assertThat(batches.start(id, "another")).hasFieldOrPropertyWithValue("code", "digest_differs");
+        shop.allowSendsTo("stripe", false);
+        try {
+            done(batches.startWithRepeats(id, checked.digest()));
+            assertThat(done(batches.pause(id)).pauseReason()).isEqualTo("caller");
+            assertThat(done(batches.resume(id)).state()).isEqualTo("running");
+            done(batches.cancel(id));
+        } finally {
+            shop.allowSendsTo("stripe", true);
+        }
+        shop.awaitZero("open batches", () -> done(batches.status(id)).hasEnded() ? 0 : 1);
+
+        Path result = folder.resolve("result.csv");
+        assertThat(done(batches.downloadResult(id, result, timeout)).linesByOutcome())
+                .containsEntry("cancelled", 1L);
+        assertThat(Files.readString(result)).contains(";EUR;cancelled;");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_client")).isEmpty();
+    }
+
+    private static Batch done(BatchClient.Result answer) {
+        assertThat(answer).isInstanceOf(BatchClient.Done.class);
+        return ((BatchClient.Done) answer).batch();
+    }
+
+    private static String id(String output) {
+        return output.replaceFirst("(?s).*?batch (\\d+):.*", "$1");
+    }
+
+    /** A line for a new payment of 45.00 EUR. */
+    private static String line(String key, String amount, String reason) {
+        SharedStack.STRIPE.capture("pi_" + key, 4_500, "eur");
+        return key + ";stripe;pi_" + key + ";45;" + amount + ";" + reason + ";EUR\r\n";
+    }
+
+    private Path file(String... lines) throws IOException {
+        return Files.writeString(folder.resolve("refunds.csv"), HEADER + String.join("", lines));
+    }
+}

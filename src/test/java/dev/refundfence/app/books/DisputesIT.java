@@ -1,0 +1,111 @@
+package dev.refundfence.app.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Stripe's signed events open and close disputes of payments of 100.00 EUR. The fake would refund a disputed one. */
+@EndToEndTest
+@Tag("slow")
+class DisputesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "disputes";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+
+    @Test
+    void nothing_is_refunded_on_top_of_a_chargeback_whatever_the_shop_says_afterwards() {
+        takes("fraud");
+        long orphans = SHOP.observationsOfNoRefund();
+
+        tell("created", "fraud", "needs_response", 10_000);
+        assertThat(refund("fraud-1", "fraud").text("pending_reason")).startsWith("held: the payment is disputed");
+
+        tell("closed", "fraud", "lost", 10_000);
+        caller.post("/v1/payments/fraud/dispute", null, "{\"disputed\":false}");
+        assertThat(refund("fraud-2", "fraud").text("code")).isEqualTo("exceeds_refundable");
+
+        assertThat(caller.get("/v1/payments/fraud").text("outside_minor")).isEqualTo("10000");
+        assertThat(STRIPE.paidOrPendingAmounts("pi_fraud")).isEmpty();
+        assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
+    }
+
+    @Test
+    void refunds_that_wait_are_held_and_end_as_their_disputes_do() throws Exception {
+        SHOP.allowSendsTo("stripe", false);
+        try {
+            for (String name : new String[] {"dispute_won", "dispute_lost"}) {
+                takes(name);
+                refund(name, name);
+                tell("created", name, "needs_response", 3_000);
+                assertThat(caller.get("/v1/refunds/" + name).text("pending_reason"))
+                        .startsWith("held: the payment is disputed");
+            }
+        } finally {
+            SHOP.allowSendsTo("stripe", true);
+        }
+
+        tell("closed", "dispute_lost", "lost", 3_000);
+        assertThat(SHOP.refunds().await("dispute_lost", Duration.ofMinutes(1)).failureCode())
+                .isEqualTo("dispute_lost");
+        assertThat(SHOP.attempts("dispute_won")).isEmpty();
+        tell("closed", "dispute_won", "won", 3_000);
+        SHOP.awaitState("dispute_won", "succeeded");
+
+        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_won")).containsExactly(3_000L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_lost")).isEmpty();
+        assertThat(caller.get("/v1/payments/dispute_lost").text("refundable_minor"))
+                .isEqualTo("7000");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void shop_reports_a_loss_once_and_does_not_take_the_place_of_stripes_report() {
+        takes("told");
+        String path = "/v1/payments/told/dispute";
+        String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp_told\",\"lost_minor\":100}";
+        assertThat(caller.post(path, null, lost.replace("100", "-100")).brief()).isEqualTo("400 body_invalid");
+
+        caller.post(path, null, lost);
+        assertThat(caller.post(path, null, lost).text("refundable_minor")).isEqualTo("9900");
+        tell("closed", "told", "lost", 3_000);
+
+        assertThat(caller.get("/v1/payments/told").text("refundable_minor")).isEqualTo("6900");
+    }
+
+    private IntakeClient.Response refund(String key, String payment) {
+        return caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, 3_000, "EUR"));
+    }
+
+    private static void takes(String payment) {
+        STRIPE.capture("pi_" + payment, 10_000, "eur");
+        SHOP.register(
+                payment,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment),
+                new Money(10_000, "EUR"));
+    }
+
+    private static void tell(String change, String payment, String status, long amount) {
+        String event = """
+                {"id":"evt_%1$s_%2$s","object":"event","created":1796040000,"type":"charge.dispute.%1$s","data":{"object":{"id":"dp_%2$s",
+                "object":"dispute","amount":%4$d,"charge":"ch_%2$s","currency":"eur","payment_intent":"pi_%2$s","status":"%3$s"}}}
+                """.formatted(change, payment, status, amount);
+        assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
+    }
+}

@@ -1,0 +1,359 @@
+package dev.refundfence.app.books;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.PaymentScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Stories that once paid one debt twice or lost money from our records, although no key was paid twice. Each is judged by the
+ * fake's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
+ */
+@EndToEndTest
+@Tag("slow")
+class MoneyBetweenKeysIT {
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
+    private static final String CALLER = "between";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, STACK.addresses());
+
+    @TempDir
+    Path folder;
+
+    @AfterAll
+    static void our_books_never_contradict_themselves() {
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void a_proposed_transfer_keeps_the_shop_from_asking_again_for_a_returned_refund() {
+        PaymentScene payment = captured("transferred", 10_000, "EUR");
+        payment.refund(10_000, "succeeded");
+        payment.comesBack();
+        payment.backdateCalls("2 HOUR");
+
+        Response transfer = payment.propose("paid_another_way", "");
+        Response meanwhile = payment.ask("transferred-2", 10_000);
+        OPERATORS.approve(transfer, "close 100.00 EUR");
+
+        assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+        assertThat(payment.ask("transferred-2", 10_000).brief()).isEqualTo("422 exceeds_refundable");
+        ends(payment, "new key " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 10000, refundable 0");
+    }
+
+    @Test
+    void nobody_calls_a_pending_refund_unpaid_and_it_is_booked_when_stripe_completes_it() {
+        PaymentScene payment = captured("slowbank", 10_000, "EUR");
+        STRIPE.setInitialStatus(payment.atStripe(), "pending");
+        payment.ask("slowbank", 3_000);
+        SHOP.awaitAttempt("slowbank", "send pending");
+        SHOP.backdateFirstSend("slowbank", "61 DAY");
+        payment.awaitRest();
+        assertThat(SHOP.stateAndReason("slowbank")).isEqualTo("manual_review pending_too_long");
+
+        assertThat(payment.propose("confirm_nothing_moved", "").brief()).isEqualTo("409 outflow_counts");
+        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
+
+        SHOP.awaitState("slowbank", "succeeded");
+        ends(payment, "'nothing moved' refused", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
+    }
+
+    @Test
+    void a_line_with_a_wrong_id_is_refuted_and_the_refund_can_still_come_back() throws IOException {
+        PaymentScene payment = captured("wrongid", 40_000, "EUR");
+        payment.refund(40_000, "succeeded");
+
+        payment.uploadFalseLine(folder, 40_000);
+        payment.comesBack();
+
+        assertThat(SHOP.events("wrongid")).endsWith("refund.returned");
+        assertThat(OPERATORS.get("/refunds/between/wrongid").body().required("cases"))
+                .isEmpty();
+        ends(payment, "returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
+    }
+
+    @Test
+    void a_refund_that_was_booked_under_a_mistyped_id_is_a_case_with_an_exit_and_can_still_come_back() {
+        PaymentScene payment = captured("mistyped", 40_000, "EUR");
+        STRIPE.setInitialStatus(payment.atStripe(), "pending");
+        payment.ask("mistyped", 40_000);
+        SHOP.awaitAttempt("mistyped", "send pending");
+        SHOP.backdateFirstSend("mistyped", "61 DAY");
+        payment.awaitRest();
+        payment.backdateCalls("2 HOUR");
+        OPERATORS.approve(
+                payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_mistyped\""), "book 400.00 EUR");
+        // When the look-ups give up on the mistyped id, they change the facts, which would outdate a dismissal.
+        payment.awaitRest();
+        JsonNode page = OPERATORS.get("/refunds/between/mistyped").body();
+        assertThat(page.at("/cases/0/reason").asString()).isEqualTo("paid_twice");
+
+        OPERATORS.dismiss(
+                "/payments/between/mistyped", page.at("/outflows/1/id").asLong(), "400.00 EUR");
+        payment.comesBack();
+
+        assertThat(SHOP.events("mistyped")).endsWith("refund.returned");
+        assertThat(OPERATORS.get("/refunds/between/mistyped").body().required("cases"))
+                .isEmpty();
+        ends(payment, "dismissed, returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
+    }
+
+    @Test
+    void a_dashboard_refund_that_was_booked_as_ours_with_another_amount_can_come_back() {
+        PaymentScene payment = captured("assigned", 10_000, "EUR");
+        STRIPE.refundInDashboard(payment.atStripe(), 2_500);
+        payment.refund(3_000, "manual_review");
+        payment.awaitRest();
+        String id = OPERATORS
+                .get("/refunds/between/assigned")
+                .body()
+                .at("/suspects/0/reference")
+                .asString();
+        String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":2500";
+        OPERATORS.approve(payment.propose("confirm_succeeded", moved), "book 25.00 EUR");
+        assertThat(payment.money()).isEqualTo("Stripe moved [2500], refunded 2500, outside 0, refundable 7500");
+
+        payment.comesBack();
+
+        ends(payment, "returned", "Stripe moved [], refunded 0, outside 0, refundable 10000");
+    }
+
+    @Test
+    void a_pause_whose_reason_reads_like_a_code_fails_no_refund() {
+        PaymentScene payment = captured("pausedas", 10_000, "EUR");
+        // After the claim, so that begin-call is what refuses the send.
+        STRIPE.duringNextPaymentRead(payment.atStripe(), () -> {
+            SHOP.allowSendsTo("stripe", false);
+            setPauseReason("dispute_lost");
+        });
+        try {
+            payment.ask("pausedas", 3_000);
+            SHOP.await(
+                    "a refused send",
+                    "pausedas",
+                    () -> !SHOP.attempts("pausedas").isEmpty()
+                            && SHOP.stateAndReason("pausedas").startsWith("ready"));
+        } finally {
+            setPauseReason("the test says so");
+            SHOP.allowSendsTo("stripe", true);
+        }
+
+        SHOP.awaitState("pausedas", "succeeded");
+        ends(payment, "sent after the pause", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
+    }
+
+    /** One operator may decide up to 50.00 CHF alone. */
+    @Test
+    void one_reviewer_cannot_book_their_own_request_by_a_false_line() throws IOException {
+        PaymentScene payment = captured("alone", 10_000, "CHF");
+        payment.operatorAsks(4_000);
+
+        payment.uploadFalseLine(folder, 4_000);
+        Response booking = payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_false_alone\"");
+
+        assertThat(booking.brief()).isEqualTo("409 not_applicable");
+        payment.reject();
+        assertThat(SHOP.events("alone")).doesNotContain("refund.succeeded");
+        ends(payment, "booking refused", "Stripe moved [], refunded 0, outside 0, refundable 10000");
+    }
+
+    /** This shop's daily limit is the payment's amount. */
+    @Test
+    void a_request_that_an_operator_withdraws_costs_the_shop_neither_its_key_nor_its_limit() {
+        try (Shop limited = Shop.at(STACK, "limited")) {
+            PaymentScene payment =
+                    captured(new PaymentScene(limited, "limited", "withdrawn", new Money(10_000, "EUR")));
+            payment.operatorAsks(10_000);
+            Response meanwhile = payment.ask("of-the-shop", 10_000);
+            assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+
+            payment.reject();
+
+            assertThat(payment.ask("of-the-shop", 10_000).status()).isEqualTo(201);
+            limited.awaitState("of-the-shop", "succeeded");
+            ends(
+                    payment,
+                    meanwhile.brief() + ", then accepted",
+                    "Stripe moved [10000], refunded 10000, outside 0, refundable 0");
+        }
+    }
+
+    @Test
+    void no_transfer_is_taken_for_a_refund_that_came_back_because_of_a_dispute() {
+        PaymentScene payment = captured("contested_refund", 8_400, "EUR");
+        payment.refund(8_400, "succeeded");
+        payment.dispute("created", "needs_response");
+        payment.comesBack();
+        payment.backdateCalls("2 HOUR");
+
+        assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 payment_disputed");
+        payment.dispute("closed", "lost");
+        // The event is dated before the last read, so another read must confirm it.
+        payment.awaitRest();
+        assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 may_be_paid");
+
+        ends(payment, "transfer refused", "Stripe moved [], refunded 0, outside 8400, refundable 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"charge_already_refunded", "charge_disputed"})
+    void no_transfer_is_taken_after_stripe_said_that_the_customer_has_the_money(String code) {
+        PaymentScene payment = captured(code, 5_600, "EUR");
+        boolean disputed = code.equals("charge_disputed");
+        STRIPE.refuseNext(payment.atStripe(), "\"code\":\"" + code + "\"");
+        // After the read, so that only the refusal tells of it.
+        STRIPE.duringNextPaymentRead(
+                payment.atStripe(),
+                disputed
+                        ? () -> STRIPE.dispute(payment.atStripe(), "lost")
+                        : () -> STRIPE.refundInDashboard(payment.atStripe(), 5_600));
+
+        payment.refund(5_600, "failed");
+        payment.awaitRest();
+        payment.backdateCalls("2 HOUR");
+
+        assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 may_be_paid");
+        ends(
+                payment,
+                "transfer refused",
+                "Stripe moved " + (disputed ? "[]" : "[5600]") + ", refunded 0, outside 5600, refundable 0");
+    }
+
+    @Test
+    void the_released_rest_of_a_partial_capture_is_no_refund() {
+        PaymentScene payment = registered(scene("partial", 9_000, "EUR"));
+        STRIPE.capturePartWithRestAsRefund(payment.atStripe(), 9_000, 16_000, "eur");
+
+        payment.tell("refund.created");
+        payment.awaitRest();
+        payment.refund(1_000, "succeeded");
+
+        ends(payment, "refunded", "Stripe moved [1000], refunded 1000, outside 0, refundable 8000");
+    }
+
+    @Test
+    void a_chargeback_in_the_report_counts_at_once_and_is_open_until_stripe_confirms_it() throws IOException {
+        // Until the fake knows the payment, its reads answer nothing.
+        PaymentScene payment = registered(scene("reported", 4_700, "EUR"));
+        Path report = Files.writeString(folder.resolve("report.csv"), """
+                balance_transaction_id,currency,gross,reporting_category,source_id,charge_id,payment_intent_id
+                txn_reported,eur,-47.00,dispute,dp_pi_reported,ch_reported,pi_reported
+                """);
+
+        assertThat(refunds("settlement", "stripe", report)).contains("[chargeback]: 1, of which 1 open", "exit 1");
+        Response meanwhile = payment.ask("reported", 1_000);
+        assertThat(meanwhile.brief()).isEqualTo("422 balance_undecided");
+        STRIPE.dispute(payment.atStripe(), "lost");
+        captureAtStripe(payment);
+        payment.awaitRest();
+
+        assertThat(refunds("settlement", "stripe", report)).endsWith("Nothing is open.\nexit 0");
+        ends(payment, "refund " + meanwhile.brief(), "Stripe moved [], refunded 0, outside 4700, refundable 0");
+    }
+
+    @Test
+    void a_currency_without_an_approval_limit_is_held() {
+        PaymentScene payment = captured("kronor", 9_000_000, "SEK");
+
+        assertThat(payment.ask("kronor", 9_000_000).text("pending_reason")).startsWith("held:");
+
+        payment.reject();
+        ends(payment, "held, then rejected", "Stripe moved [], refunded 0, outside 0, refundable 9000000");
+    }
+
+    @Test
+    void a_payment_of_an_unknown_account_is_not_registered() {
+        Response registration = scene("otheraccount", 5_000, "EUR").register("acct_seller17/test");
+
+        System.out.println("otheraccount: registration " + registration.brief());
+        assertThat(registration.brief()).isEqualTo("422 provider_unknown");
+    }
+
+    @Test
+    void a_refund_that_waits_for_the_customers_bank_details_says_so_and_until_when() {
+        PaymentScene payment = captured("konbini", 6_400, "JPY");
+        STRIPE.setInitialStatus(payment.atStripe(), "requires_action");
+        String waits = "waits for the customer's bank details until 2027-01-15T08:00:00Z";
+
+        payment.ask("konbini", 6_400);
+
+        SHOP.await(
+                "the reason",
+                "konbini",
+                () -> payment.client()
+                        .get("/v1/refunds/konbini")
+                        .body()
+                        .toString()
+                        .contains(waits));
+        STRIPE.setStatusOfAllRefunds(payment.atStripe(), "succeeded");
+        SHOP.awaitState("konbini", "succeeded");
+        ends(payment, waits, "Stripe moved [6400], refunded 6400, outside 0, refundable 0");
+    }
+
+    private static PaymentScene scene(String name, long minor, String currency) {
+        return new PaymentScene(SHOP, CALLER, name, new Money(minor, currency));
+    }
+
+    private static PaymentScene captured(String name, long minor, String currency) {
+        return captured(scene(name, minor, currency));
+    }
+
+    private static PaymentScene captured(PaymentScene payment) {
+        captureAtStripe(payment);
+        return registered(payment);
+    }
+
+    private static void captureAtStripe(PaymentScene payment) {
+        Money money = payment.captured();
+        STRIPE.capture(payment.atStripe(), money.minor(), money.currency().toLowerCase(Locale.ROOT));
+    }
+
+    private static PaymentScene registered(PaymentScene payment) {
+        assertThat(payment.register(StripeAccount.NAME).status()).isEqualTo(201);
+        return payment;
+    }
+
+    private static void setPauseReason(String reason) {
+        OPERATORS
+                .owner()
+                .sql("UPDATE provider_controls SET pause_reason = ? WHERE provider = 'stripe'")
+                .param(reason)
+                .update();
+    }
+
+    private static void ends(PaymentScene payment, String story, String expected) {
+        String money = payment.money();
+        System.out.println(payment.name() + ": " + story + "; " + money);
+        assertThat(money).isEqualTo(expected);
+    }
+}

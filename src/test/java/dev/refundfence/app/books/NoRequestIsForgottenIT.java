@@ -1,0 +1,203 @@
+package dev.refundfence.app.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.services.Stack;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Neither a dispute, a decline nor a payment's history leaves a customer unpaid in silence. Payments are of 100.00. */
+@EndToEndTest
+@Tag("slow")
+class NoRequestIsForgottenIT {
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
+    private static final IntakeClient SHOP =
+            new IntakeClient(STACK.applicationUrl(), Purchase.CALLER, SharedStack.SECRET + Purchase.CALLER);
+
+    @ParameterizedTest
+    @CsvSource({"won, succeeded, 3000", "lost, failed, 0"})
+    void a_request_during_a_dispute_ends_as_the_dispute_does(String result, String state, long paid)
+            throws InterruptedException {
+        Purchase purchase = Purchase.at("stripe");
+        reportDispute(purchase, "needs_response");
+
+        purchase.ask("return", 3_000);
+        assertThat(isHeld(purchase)).isTrue();
+        reportDispute(purchase, result);
+
+        assertThat(purchase.awaitDecision("return")).isEqualTo(state);
+        purchase.assertPaidOnce(paid);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"won, succeeded, 3000", "lost, failed, 0"})
+    void a_send_that_stripe_declines_for_an_unknown_dispute_is_held(String result, String state, long paid)
+            throws InterruptedException {
+        Purchase purchase = Purchase.at("stripe");
+        SharedStack.STRIPE.refuseNext(purchase.id(), "\"code\":\"charge_disputed\"");
+        SharedStack.STRIPE.duringNextPaymentRead(
+                purchase.id(), () -> purchase.fake().dispute(purchase.id(), "needs_response"));
+
+        purchase.ask("return", 3_000);
+        awaitHold(purchase);
+        reportDispute(purchase, result);
+
+        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
+                .as(purchase.summary())
+                .isEqualTo(state);
+        purchase.assertPaidOnce(paid);
+    }
+
+    @Test
+    void a_refund_that_adyen_refuses_for_an_unknown_dispute_fails_with_its_loss() throws InterruptedException {
+        Purchase purchase = heldAfterAdyensRefusal();
+
+        reportDispute(purchase, "SECOND_CHARGEBACK");
+
+        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1))).isEqualTo("failed");
+        purchase.assertPaidOnce(0);
+    }
+
+    @Test
+    void a_refund_that_adyen_refuses_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
+            throws InterruptedException {
+        Purchase purchase = heldAfterAdyensRefusal();
+
+        reportDispute(purchase, "CHARGEBACK_REVERSED");
+
+        purchase.await("the second send", () -> purchase.paid() > 0);
+        purchase.deliver(purchase.lastEvent());
+        assertThat(purchase.awaitDecision("return")).isEqualTo("succeeded");
+        assertThat(purchase.openCases()).isEmpty();
+        purchase.assertPaidOnce(3_000);
+    }
+
+    private static Purchase heldAfterAdyensRefusal() throws InterruptedException {
+        Purchase purchase = Purchase.at("adyen");
+        ((FakeAdyen) purchase.fake())
+                .refuseNext(purchase.id(), "Already fully disputed, no balance available for new requested refund");
+        purchase.ask("return", 3_000);
+        purchase.awaitSendOrStop("return");
+
+        purchase.deliver(purchase.lastEvent());
+        reportDispute(purchase, "CHARGEBACK");
+
+        awaitHold(purchase);
+        assertThat(RefusalScene.desk().open(page(purchase)).text()).contains("we take up your refund again");
+        return purchase;
+    }
+
+    @Test
+    void an_operators_declined_refund_stays_in_the_inbox_until_it_is_handled() {
+        Purchase purchase = Purchase.at("stripe");
+        SharedStack.STRIPE.refuseNext(purchase.id(), "\"code\":\"expired_card\"");
+        String key = purchase.key("return");
+        OPERATORS.post(STACK.operators().first(), "/refunds", """
+                {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,
+                "currency":"EUR","reason":"goodwill"}""".formatted(Purchase.CALLER, key, purchase.id()));
+        OPERATORS.post(
+                STACK.operators().second(),
+                "/resolutions/" + purchase.refundForOperators("return").body().path("proposal") + "/approve",
+                "{\"effect\":\"send 30.00 EUR\"}");
+        assertThat(purchase.awaitDecision("return")).isEqualTo("failed");
+
+        DeskClient desk = RefusalScene.desk();
+        assertThat(desk.open("/desk?cause=unpaid").text()).contains(key);
+        assertThat(desk.open(page(purchase)).text()).contains("Mark as handled");
+        String id = OPERATORS
+                .owner()
+                .sql("SELECT id FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+        desk.open("/desk/many?cause=unpaid")
+                .send("/desk/many/clear/unpaid", "selected", id, "reason", "sent a voucher");
+        assertThat(desk.open("/desk?cause=unpaid").text()).doesNotContain(key);
+    }
+
+    @Test
+    void a_request_that_lists_itself_as_an_earlier_refund_is_refused() {
+        Purchase purchase = Purchase.at("adyen");
+
+        Response answer = SHOP.post(
+                "/v1/refunds",
+                purchase.key("return"),
+                "{\"amount_minor\":3000,\"currency\":\"EUR\",\"payment\":" + withHistory(purchase, "") + "}");
+
+        assertThat(answer.brief()).isEqualTo("422 history_invalid");
+        assertThat(answer.text("detail")).contains("earlier_refunds[0].operation_key");
+        assertThat(purchase.refund("return").status()).isEqualTo(404);
+        assertThat(SHOP.put("/v1/payments/" + purchase.id(), withHistory(purchase, ""))
+                        .brief())
+                .isEqualTo("422 history_invalid");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen", "linepay"})
+    void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) throws InterruptedException {
+        Purchase purchase = Purchase.at(provider);
+        String path = "/v1/payments/" + purchase.id();
+        assertThat(SHOP.put(path, withHistory(purchase, "")).body().toString()).contains("paid_another_way");
+
+        for (int load = 0; load < 2; load++) {
+            Response loaded = SHOP.put(path, withHistory(purchase, ",\"paid_another_way\":true"));
+            assertThat(loaded.text("refundable_minor")).as("%s", loaded.body()).isEqualTo("7000");
+        }
+        assertThat(purchase.request("return", 3_000).brief()).isEqualTo("200 succeeded");
+        purchase.ask("another", 3_000);
+        purchase.awaitSendOrStop("another");
+        if (provider.equals("adyen")) {
+            purchase.deliver(purchase.lastEvent());
+        }
+
+        assertThat(purchase.awaitDecision("another")).isEqualTo("succeeded");
+        purchase.assertPaidOnce(3_000);
+        assertThat(purchase.openCases()).isEmpty();
+    }
+
+    private static String withHistory(Purchase purchase, String moreFields) {
+        return """
+                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"%s",
+                "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(
+                        purchase.provider(), purchase.id(), purchase.currency(), purchase.key("return"), moreFields);
+    }
+
+    private static void reportDispute(Purchase purchase, String status) throws InterruptedException {
+        purchase.fake().dispute(purchase.id(), status);
+        // Adyen's later events name only the dispute, whose id ends as the payment's does.
+        purchase.deliver(purchase.fake().events().stream()
+                .filter(event -> event.contains(purchase.id().substring(1)))
+                .toList()
+                .getLast());
+    }
+
+    private static void awaitHold(Purchase purchase) {
+        purchase.await(
+                "a hold or an end",
+                () -> isHeld(purchase) || !purchase.state("return").matches("ready|running"));
+        assertThat(isHeld(purchase)).as(purchase.summary()).isTrue();
+    }
+
+    private static boolean isHeld(Purchase purchase) {
+        return purchase.refund("return").text("pending_reason").startsWith("held: the payment is disputed");
+    }
+
+    private static String page(Purchase purchase) {
+        return "/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("return");
+    }
+}

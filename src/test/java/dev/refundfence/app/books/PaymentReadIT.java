@@ -1,0 +1,158 @@
+package dev.refundfence.app.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a caller registers is not what Stripe knows of the payment. The fake would pay each of these refunds. */
+@EndToEndTest
+@Tag("slow")
+class PaymentReadIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "reads";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+
+    @AfterEach
+    void our_books_never_contradict_themselves() {
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"USD", "ISK"})
+    void euros_that_are_registered_as_another_currency_are_not_sent(String currency) {
+        String name = "as" + currency;
+        STRIPE.capture("pi_" + name, 9_000_000, "eur");
+        register(name, "pi_" + name, 90_000, currency);
+
+        refund(name, name, 9_000, currency);
+
+        assertThat(end(name, "failed")).isEqualTo("failed payment_currency_differs, moved []");
+    }
+
+    @Test
+    void more_than_was_captured_goes_to_review() {
+        STRIPE.capture("pi_boasted", 9_000, "eur");
+
+        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review captured_less, moved []");
+        assertThat(caller.get("/v1/refunds/boasted").text("pending_reason")).contains("90.00 EUR", "100.00 EUR");
+    }
+
+    @Test
+    void a_payment_that_stripe_does_not_know_goes_to_review() {
+        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review refused_for_now, moved []");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ch_invented", "py_invented"})
+    void a_charge_that_stripe_does_not_know_cannot_be_registered(String charge) {
+        assertThat(register(charge, charge, 10_000, "EUR").brief()).isEqualTo("422 payment_unknown");
+    }
+
+    @Test
+    void the_events_of_a_seller_or_of_the_other_mode_are_not_listed() {
+        STRIPE.capture("pi_ofseller", 3_000, "eur");
+        STRIPE.refundInDashboard("pi_ofseller", 3_000);
+        long orphans = SHOP.observationsOfNoRefund();
+
+        for (String field : List.of("\"account\":\"acct_seller\"", "\"livemode\":true")) {
+            String event = STRIPE.latestRefundEventJson("evt_ofseller", "refund.created", "pi_ofseller");
+            assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), "{" + field + "," + event.substring(1)))
+                    .isEqualTo(204);
+        }
+
+        assertThat(SHOP.observationsOfNoRefund()).isEqualTo(orphans);
+    }
+
+    @Test
+    void a_refund_from_before_the_registration_is_found() {
+        STRIPE.capture("pi_earlier", 10_000, "eur");
+        STRIPE.refundInDashboard("pi_earlier", 3_000);
+
+        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review refunded_outside, moved [3000]");
+        assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");
+    }
+
+    @Test
+    void a_dispute_without_an_event_holds_the_refund() {
+        STRIPE.capture("pi_quarrel", 10_000, "eur");
+        STRIPE.dispute("pi_quarrel", "needs_response");
+        register("quarrel", "pi_quarrel", 10_000, "EUR");
+
+        refund("quarrel", "quarrel", 3_000, "EUR");
+
+        SHOP.await(
+                "the hold",
+                "quarrel",
+                () -> caller.get("/v1/refunds/quarrel").body().toString().contains("held: the payment is disputed"));
+        assertThat(STRIPE.paidOrPendingAmounts("pi_quarrel")).isEmpty();
+        // Later tests wait until the stack has no open refund.
+        assertThat(SHOP.refunds().cancel("quarrel")).isEqualTo(Cancellation.CANCELLED);
+    }
+
+    @Test
+    void forty_refunds_of_one_payment_at_once_do_not_stop_each_other() {
+        STRIPE.capture("pi_forty", 10_000, "eur");
+        register("forty", "pi_forty", 10_000, "EUR");
+        List<String> keys = IntStream.range(0, 40).mapToObj(i -> "forty-" + i).toList();
+        // Pending refunds are in Stripe's total and not in ours, so each read lists the others.
+        STRIPE.setInitialStatus("pi_forty", "pending");
+
+        keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
+        SHOP.awaitZero(
+                "unsent refunds",
+                () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
+        STRIPE.setStatusOfAllRefunds("pi_forty", "succeeded");
+        // In place of a wait for the next poll.
+        SHOP.updates
+                .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'forty' AND state = 'ready'")
+                .update();
+        keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
+
+        assertThat(STRIPE.paidOrPendingAmounts("pi_forty")).hasSize(40).containsOnly(250L);
+        assertThat(caller.get("/v1/payments/forty").body().path("outside")).isEmpty();
+    }
+
+    private IntakeClient.Response register(String payment, String atStripe, long minor, String currency) {
+        return caller.put("/v1/payments/" + payment, """
+                {"provider":"stripe","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}\
+                """.formatted(atStripe, minor, currency));
+    }
+
+    private void refund(String key, String payment, long minor, String currency) {
+        assertThat(caller.post("/v1/refunds", key, IntakeClient.refundBody(payment, minor, currency))
+                        .status())
+                .isEqualTo(201);
+    }
+
+    /** Registers 100.00 EUR, asks for 30.00 and waits for that state. */
+    private String refunded(String name, String state) {
+        register(name, "pi_" + name, 10_000, "EUR");
+        refund(name, name, 3_000, "EUR");
+        return end(name, state);
+    }
+
+    private static String end(String name, String state) {
+        SHOP.awaitState(name, state);
+        return SHOP.stateAndReason(name) + ", moved " + STRIPE.paidOrPendingAmounts("pi_" + name);
+    }
+}

@@ -1,0 +1,256 @@
+package dev.refundfence.app.books;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Invariants;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundStarts;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** Cases that shops and operators have reported, reproduced on a running stack. */
+@EndToEndTest
+@Tag("slow")
+class RealCasesIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final OperatorProbe OPERATORS = new OperatorProbe(STACK);
+    private static final String CALLER = "cases";
+    private static final String NO_MONEY = "\"message_code\":\"insufficient_balance_for_refund\"";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    private final IntakeClient caller = new IntakeClient(STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+
+    @Test
+    void refund_without_balance_waits_for_two_people_and_is_sent_under_a_new_key_when_stripe_repeats_its_refusal() {
+        STRIPE.refuseNext("pi_poor", NO_MONEY);
+        refund("poor", "manual_review");
+        assertThat(caller.get("/v1/refunds/poor").text("pending_reason")).contains("insufficient_balance_for_refund");
+
+        resolve("poor", "send_again", "", "send 15.00 EUR");
+
+        SHOP.awaitState("poor", "succeeded");
+        assertThat(SHOP.attempts("poor")).containsExactly("send declined", "send declined", "send succeeded");
+        assertThat(STRIPE.paidOrPendingAmounts("pi_poor")).containsExactly(1500L);
+    }
+
+    @Test
+    void thin_event_has_a_booked_refund_looked_up_and_a_snapshot_brings_its_bank_reference() {
+        refund("thin", "succeeded");
+        tell(STRIPE.latestRefundEventJson("evt_arn", "refund.updated", "pi_thin")
+                .replace(
+                        "\"status\"",
+                        "\"destination_details\":{\"type\":\"card\",\"card\":{\"reference\":\"7401\"}},\"status\""));
+        String thin = "{\"id\":\"evt_thin\",\"type\":\"v1.refund.updated\",\"related_object\":{\"id\":\""
+                + caller.get("/v1/refunds/thin").text("provider_refund_id") + "\"}}";
+
+        tell(thin);
+        OPERATORS.awaitRest(SHOP, CALLER, "thin");
+        assertThat(SHOP.state("thin")).isEqualTo("succeeded");
+        STRIPE.setStatusOfAllRefunds("pi_thin", "failed");
+        tell(thin.replace("evt_thin", "evt_thin_2"));
+
+        SHOP.awaitState("thin", "returned");
+        assertThat(caller.get("/v1/refunds/thin").text("bank_reference")).isEqualTo("7401");
+        assertThat(caller.get("/v1/refunds?bank_reference=7401").body().findValuesAsString("operation_key"))
+                .containsExactly("thin");
+        assertThat(caller.get("/v1/refunds?bank_reference=7402").body().get("items"))
+                .isEmpty();
+    }
+
+    @Test
+    void money_that_moved_in_another_currency_is_shown_and_booked_as_it_moved() {
+        STRIPE.showRefundsInCurrency("pi_rupees", "inr");
+        refund("rupees", "manual_review");
+        OPERATORS.awaitRest(SHOP, CALLER, "rupees");
+        String id = caller.get("/v1/refunds/rupees/history")
+                .body()
+                .at("/observations/0/provider_refund_id")
+                .asString();
+        assertThat(caller.get("/v1/refunds/rupees").text("pending_reason")).contains(id, "15.00 INR");
+        String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":1500";
+
+        assertThat(OPERATORS
+                        .propose(CALLER, "rupees", "confirm_succeeded", moved)
+                        .text("detail"))
+                .contains("15.00 INR moved");
+        resolve("rupees", "confirm_succeeded", moved + ",\"moved_currency\":\"INR\"", "book 15.00 INR");
+
+        assertThat(caller.get("/v1/refunds/rupees").text("moved_currency")).isEqualTo("INR");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws Exception {
+        assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
+        STRIPE.refuseNext("pi_button", "\"code\":\"account_restricted\"");
+        refund("button", "manual_review");
+        run("button").terminate("a mistake");
+        SHOP.await("a new run", "button", () -> run("button").describe().getCloseTime() == null);
+        WorkflowExecution cancelled = run("button").describe().getExecution();
+
+        run("button").cancel();
+
+        SHOP.await(
+                "the refusal",
+                "button",
+                () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
+        assertThat(SHOP.refunds().cancel("button")).isEqualTo(Cancellation.ALREADY_BEGUN);
+        assertThat(run("button").describe().getExecution()).isEqualTo(cancelled);
+        resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
+        assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())
+                .isEqualTo(State.FAILED);
+        SHOP.await(
+                "the next run",
+                "button",
+                () -> !run("button").describe().getExecution().equals(cancelled));
+        assertThat(SHOP.temporal
+                        .fetchHistory(cancelled.getWorkflowId(), cancelled.getRunId())
+                        .getLastEvent()
+                        .getWorkflowExecutionTerminatedEventAttributes()
+                        .getReason())
+                .isEqualTo(RefundStarts.CANCEL_REFUSED_MESSAGE);
+    }
+
+    @Test
+    void callers_text_is_stored_and_stands_in_no_history() {
+        takes("text");
+        SHOP.refunds()
+                .request(new NewRefund(
+                        "by-client", "text", new Money(100, "EUR"), "for Miller", Map.of("name", "Miller")));
+        caller.post(
+                "/v1/refunds",
+                "by-http",
+                IntakeClient.refundBody("text", 100, "EUR")
+                        .replace("}", ",\"reason\":\"for Miller\",\"metadata\":{\"name\":\"Miller\"}}"));
+
+        for (String key : List.of("by-client", "by-http")) {
+            SHOP.awaitState(key, "succeeded");
+            assertThat(SHOP.temporal
+                            .fetchHistory("refund/cases/" + key)
+                            .getHistory()
+                            .toString())
+                    .contains("paymentId")
+                    .doesNotContain("Miller");
+        }
+        assertThat(owner().sql(
+                                "SELECT operation_key FROM refund_jobs WHERE reason = 'for Miller' AND metadata LIKE '%Miller%'")
+                        .query(String.class)
+                        .list())
+                .containsExactlyInAnyOrder("by-client", "by-http");
+    }
+
+    @Test
+    void run_whose_row_has_become_another_refund_does_not_answer_for_it() throws Exception {
+        STRIPE.refuseNext("pi_before", NO_MONEY);
+        refund("before", "manual_review");
+        owner().sql(
+                        "UPDATE refund_jobs SET operation_key = 'after' WHERE caller = 'cases' AND operation_key = 'before'")
+                .update();
+        resolve("after", "confirm_nothing_moved", "", "release 15.00 EUR");
+        WorkflowStub stale = SHOP.temporal.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                .setWorkflowExecution(run("before").describe().getExecution())
+                .build());
+
+        stale.signal("wake");
+
+        assertThatThrownBy(() -> stale.getResult(1, TimeUnit.MINUTES, RefundResult.class))
+                .cause()
+                .hasFieldOrPropertyWithValue("type", "not_found");
+    }
+
+    @Test
+    void signed_read_is_answered_while_its_tables_take_no_writes() throws SQLException {
+        takes("backup");
+        try (var backup = Invariants.asOwner(STACK.applicationSchema()).getConnection();
+                var statement = backup.createStatement()) {
+            statement.execute("LOCK TABLES request_nonces READ, payments READ");
+
+            assertThat(caller.get("/v1/payments/backup").status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void application_has_recorded_its_database_in_the_namespace() {
+        assertThat(SHOP.temporal
+                        .newUntypedWorkflowStub(TemporalServer.DATABASE_BINDING_WORKFLOW_ID)
+                        .describe()
+                        .getWorkflowExecutionInfo()
+                        .getMemo()
+                        .getFieldsOrThrow("owner")
+                        .getData()
+                        .toStringUtf8())
+                .contains(owner().sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")
+                        .query(String.class)
+                        .single());
+    }
+
+    @Test
+    void payment_holds_its_refund_after_stripe_told_of_its_dispute() {
+        takes("charged_back");
+        tell(
+                "{\"type\":\"charge.dispute.created\",\"data\":{\"object\":{\"id\":\"dp_1\",\"payment_intent\":\"pi_charged_back\"}}}");
+        assertThat(caller.post("/v1/refunds", "late", IntakeClient.refundBody("charged_back", 100, "EUR"))
+                        .text("pending_reason"))
+                .startsWith("held: the payment is disputed");
+        caller.post("/v1/refunds/late/cancel", null, "");
+    }
+
+    private static void takes(String payment) {
+        STRIPE.capture("pi_" + payment, 3000, "eur");
+        SHOP.register(
+                payment,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + payment),
+                new Money(3000, "EUR"));
+    }
+
+    private static void refund(String key, String until) {
+        takes(key);
+        SHOP.refunds().request(new NewRefund(key, key, new Money(1500, "EUR")));
+        SHOP.awaitState(key, until);
+    }
+
+    private static void resolve(String key, String resolution, String moreFields, String effect) {
+        OPERATORS.approve(OPERATORS.propose(CALLER, key, resolution, moreFields), effect);
+    }
+
+    private static void tell(String event) {
+        assertThat(StripeAccount.sendWebhook(STACK.applicationUrl(), event)).isEqualTo(204);
+    }
+
+    private static WorkflowStub run(String key) {
+        return SHOP.temporal.newUntypedWorkflowStub("refund/cases/" + key);
+    }
+
+    private static JdbcClient owner() {
+        return JdbcClient.create(Invariants.asOwner(STACK.applicationSchema()));
+    }
+}

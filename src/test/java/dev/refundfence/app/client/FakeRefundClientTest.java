@@ -1,0 +1,71 @@
+package dev.refundfence.app.client;
+
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.core.Money;
+import java.time.Instant;
+import java.util.List;
+
+/** The test kit's fake passes the suite of the real clients. */
+class FakeRefundClientTest extends RefundClientSuite {
+
+    private final FakeRefundClient fake = new FakeRefundClient();
+
+    @Override
+    RefundClient client() {
+        return fake;
+    }
+
+    @Override
+    RefundClient clientWithAWrongSecret() {
+        fake.refuseCredentials(true);
+        return fake;
+    }
+
+    @Override
+    String capture(Money amount) {
+        return "debit";
+    }
+
+    @Override
+    List<Long> paid() {
+        return fake.paidRefunds().stream()
+                .map(refund -> refund.amount().minor())
+                .toList();
+    }
+
+    @Override
+    void pauseSends(boolean paused) {
+        fake.pauseSends(paused);
+    }
+
+    @Override
+    void declineAtProvider(String key) {
+        fake.fail(key, "declined");
+    }
+
+    @Override
+    void comeBack(String key) {
+        fake.returnRefund(key);
+    }
+
+    @Override
+    void dispute() {
+        fake.dispute(id);
+    }
+
+    @Override
+    void captureAtStripe(Money total) {
+        fake.setCapturedTotal(intent, total);
+    }
+
+    @Override
+    void refundElsewhere(Money amount, Instant at) {
+        // The fake believes what is declared.
+    }
+
+    @Override
+    List<Long> paidAtStripe() {
+        return paid();
+    }
+}

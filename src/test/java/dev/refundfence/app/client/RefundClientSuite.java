@@ -1,0 +1,274 @@
+package dev.refundfence.app.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
+import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.UUID;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What every {@link RefundClient} does: both transports, and the fake. */
+abstract class RefundClientSuite {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    /** Of a payment of 100.00 EUR. It has a capital and signs that a path or a workflow id might change. */
+    final String id = UUID.randomUUID() + ":A@b";
+
+    /** Stripe's id of a second payment, which is not registered yet. */
+    final String intent = "pi_" + UUID.randomUUID().toString().replace("-", "");
+
+    private RefundClient refunds;
+    private NewPayment payment;
+
+    abstract RefundClient client();
+
+    abstract RefundClient clientWithAWrongSecret();
+
+    /** Captures the payment {@link #id} at the provider, and returns the provider's id of it. */
+    abstract String capture(Money amount);
+
+    /** What the provider has paid out for that payment, in minor units. */
+    abstract List<Long> paid();
+
+    abstract void pauseSends(boolean paused);
+
+    abstract void declineAtProvider(String key);
+
+    /** Returns when the service knows of it. */
+    abstract void comeBack(String key);
+
+    abstract void dispute();
+
+    /** Captures {@link #intent} at Stripe, or more of it; {@code total} includes what was captured before. */
+    abstract void captureAtStripe(Money total);
+
+    /** Another system refunds that much of {@link #intent}. */
+    abstract void refundElsewhere(Money amount, Instant at);
+
+    /** What Stripe has paid out for {@link #intent} at our request, in minor units. */
+    abstract List<Long> paidAtStripe();
+
+    @BeforeEach
+    void register() {
+        refunds = client();
+        payment = new NewPayment(id, "ledger", capture(euros(100)), euros(100));
+        assertThat(refunds.register(payment)).isEqualTo(new Registration.Registered());
+    }
+
+    @Test
+    void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
+        var request = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
+
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
+        Refund refund = refunds.await(id, PATIENCE);
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refunds.request(new NewRefund(id, id, euros(31)))).isInstanceOf(Acceptance.Conflict.class);
+
+        assertThat(refund)
+                .isEqualTo(new Refund(request, State.SUCCEEDED, euros(30), refund.providerRefundId(), null, null));
+        assertThat(refund.providerRefundId()).isNotEmpty();
+        assertThat(refunds.status(id)).contains(refund);
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.ALREADY_CLOSED);
+        assertThat(paid()).containsExactly(3_000L);
+    }
+
+    @Test
+    void a_second_click_is_refused_for_the_balance_that_it_has_seen_and_all_is_the_rest() throws Exception {
+        var first = new NewRefund(id, id, euros(30)).ifRefundableIs(euros(100));
+        var rest = NewRefund.allThatIsLeft(id + 3, id, "EUR").withReason("cancelled", Map.of());
+        assertThat(refunds.request(first)).isEqualTo(new Acceptance.Accepted());
+        refunds.await(id, PATIENCE);
+
+        assertThat(refusal(new NewRefund(id + 2, id, euros(30)).ifRefundableIs(euros(100))))
+                .isEqualTo("balance_changed");
+        assertThat(refunds.await(id + 2, PATIENCE).failureCode()).isEqualTo("balance_changed");
+        assertThat(refunds.request(rest)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.await(rest.key(), PATIENCE).request().amount()).isEqualTo(euros(70));
+
+        assertThat(List.of(refunds.request(first), refunds.request(rest)))
+                .containsOnly(new Acceptance.AlreadyAccepted());
+        assertThat(paid()).containsExactlyInAnyOrder(3_000L, 7_000L);
+    }
+
+    @Test
+    void a_payment_has_one_id_and_an_id_one_payment() {
+        assertThat(refunds.register(payment)).isEqualTo(new Registration.AlreadyRegistered());
+        assertThat(List.of(
+                        refunds.register(new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100))),
+                        refunds.register(new NewPayment(id + 2, "ledger", payment.providerPaymentId(), euros(100)))))
+                .extracting("code")
+                .containsOnly("payment_conflict");
+    }
+
+    @Test
+    void a_further_capture_raises_the_amount_and_a_late_repeat_does_not_lower_it() {
+        var first = new NewPayment(id + 2, "ledger", payment.providerPaymentId() + 2, euros(40));
+        var both = new NewPayment(id + 2, "ledger", first.providerPaymentId(), euros(100));
+        refunds.register(first);
+
+        assertThat(List.of(refunds.register(both), refunds.register(first)))
+                .containsOnly(new Registration.AlreadyRegistered());
+
+        assertThat(refusal(new NewRefund(id, first, euros(101)))).isEqualTo("exceeds_refundable");
+        assertThat(refunds.request(new NewRefund(id + 2, first, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void an_earlier_refund_counts_and_a_request_under_its_old_key_pays_nothing() throws Exception {
+        Instant then = Instant.now().minus(Duration.ofDays(200));
+        captureAtStripe(euros(100));
+        refundElsewhere(euros(30), then);
+        var old = new NewPayment(id + 2, "stripe", intent, euros(100));
+        var wrong = old.withEarlierRefunds(List.of(new EarlierRefund(10_001, then, null, id)));
+        var right = old.withEarlierRefunds(
+                List.of(new EarlierRefund(3_000, then, null, id), new EarlierRefund(1_000, null, null, null, true)));
+
+        assertThat(refunds.register(wrong)).hasFieldOrPropertyWithValue("code", "history_invalid");
+        assertThat(refusal(new NewRefund(id, wrong, euros(30)))).isEqualTo("history_invalid");
+        var unpaid = old.withEarlierRefunds(List.of(new EarlierRefund(2_000, null, null, id)));
+        assertThat(refusal(new NewRefund(id, unpaid, euros(20)))).isEqualTo("history_invalid");
+        refunds.register(right);
+        assertThat(refunds.request(new NewRefund(id, right, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refunds.register(right)).isEqualTo(new Registration.AlreadyRegistered());
+
+        assertThat(refunds.await(id, PATIENCE))
+                .extracting(Refund::state, Refund::paidAmount)
+                .containsExactly(State.SUCCEEDED, euros(30));
+        assertThat(refusal(new NewRefund(id + 2, old, euros(61)))).isEqualTo("exceeds_refundable");
+        refunds.request(new NewRefund(id + 3, old, euros(60)));
+        assertThat(refunds.await(id + 3, PATIENCE).state()).isEqualTo(State.SUCCEEDED);
+        assertThat(paidAtStripe()).containsExactly(6_000L);
+    }
+
+    @Test
+    void one_call_with_the_providers_id_is_enough_and_the_provider_shows_a_further_capture() throws Exception {
+        captureAtStripe(euros(40));
+        var request = new NewRefund(id, new NewPayment("stripe", intent), euros(30));
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.AlreadyAccepted());
+        refunds.await(id, PATIENCE);
+
+        captureAtStripe(euros(100));
+        var underOwnId = new NewPayment(id + 2, "stripe", intent, euros(40));
+        assertThat(refunds.request(new NewRefund(id + 2, underOwnId, euros(70))))
+                .isEqualTo(new Acceptance.Accepted());
+
+        assertThat(refunds.await(id + 2, PATIENCE).request().paymentId()).isEqualTo(intent);
+        assertThat(paidAtStripe()).containsExactly(3_000L, 7_000L);
+    }
+
+    @Test
+    void a_carried_payment_that_contradicts_the_registered_one_is_refused() {
+        var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
+
+        assertThat(refusal(new NewRefund(id, other, euros(30)))).isEqualTo("payment_conflict");
+        assertThat(refunds.status(id)).isEmpty();
+    }
+
+    @Test
+    void a_request_that_is_wrong_stores_nothing_and_leaves_its_key_free() {
+        assertThat(refunds.request(new NewRefund(id, "unknown", euros(30))))
+                .isInstanceOf(Acceptance.Deferred.class)
+                .hasFieldOrPropertyWithValue("code", "payment_unknown");
+        assertThat(refusal(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
+
+        assertThat(refunds.status(id)).isEmpty();
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.NOT_FOUND);
+        assertThatThrownBy(() -> refunds.await(id, PATIENCE)).isInstanceOf(NoSuchElementException.class);
+        assertThatThrownBy(() -> refunds.status("../payments")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void more_than_is_left_stays_refused_although_money_comes_back() throws Exception {
+        refunds.request(new NewRefund(id, id, euros(70)));
+        refunds.await(id, PATIENCE);
+        var more = new NewRefund(id + 2, id, euros(31));
+        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
+
+        comeBack(id);
+
+        assertThat(refunds.status(id).orElseThrow())
+                .extracting(Refund::state, Refund::paidAmount)
+                .containsExactly(State.RETURNED, null);
+        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
+        assertThat(refunds.await(more.key(), PATIENCE))
+                .isEqualTo(new Refund(more, State.FAILED, null, null, "exceeds_refundable", null));
+        assertThat(refunds.request(new NewRefund(id + 3, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void a_disputed_payment_holds_its_refund() {
+        dispute();
+
+        assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.CANCELLED);
+    }
+
+    @Test
+    void a_declined_refund_fails_and_frees_its_amount() throws Exception {
+        declineAtProvider(id);
+        refunds.request(new NewRefund(id, id, euros(100)));
+
+        assertThat(refunds.await(id, PATIENCE).state()).isEqualTo(State.FAILED);
+        assertThat(paid()).isEmpty();
+        assertThat(refunds.request(new NewRefund(id + 2, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
+    }
+
+    @Test
+    void a_refund_that_was_never_sent_can_be_cancelled() throws Exception {
+        pauseSends(true);
+        try {
+            refunds.request(new NewRefund(id, id, euros(30)));
+            assertThatThrownBy(() -> refunds.await(id, Duration.ofMillis(200))).isInstanceOf(TimeoutException.class);
+
+            assertThat(List.of(refunds.cancel(id), refunds.cancel(id))).containsOnly(Cancellation.CANCELLED);
+        } finally {
+            pauseSends(false);
+        }
+
+        assertThat(refunds.await(id, PATIENCE).state()).isEqualTo(State.CANCELLED);
+        assertThat(paid()).isEmpty();
+    }
+
+    @Test
+    void a_wrong_secret_is_an_exception_in_every_method() {
+        RefundClient wrong = clientWithAWrongSecret();
+
+        assertThat(List.<Runnable>of(
+                        () -> wrong.register(payment),
+                        () -> wrong.request(new NewRefund(id, id, euros(30))),
+                        () -> wrong.status(id),
+                        () -> wrong.cancel(id)))
+                .allSatisfy(call -> assertThatThrownBy(call::run).isInstanceOf(CredentialsRefusedException.class));
+        assertThat(paid()).isEmpty();
+    }
+
+    private String refusal(NewRefund request) {
+        Acceptance answer = refunds.request(request);
+        assertThat(answer).isInstanceOf(Acceptance.Refused.class);
+        return ((Acceptance.Refused) answer).code();
+    }
+
+    private static Money euros(long euros) {
+        return new Money(100 * euros, "EUR");
+    }
+}

@@ -1,0 +1,128 @@
+package dev.refundfence.app.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.webhook.EventsIT;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackCaller;
+import dev.refundfence.services.StackPlan;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.client.RestClient;
+import tools.jackson.databind.node.ObjectNode;
+
+/** What only the packaged jar shows, as a process of its own: plugins, its environment, and a kill. */
+@Tag("service")
+@Tag("slow")
+class PackagedJarIT {
+
+    private static final List<String> KEYS = List.of("paper-1", "paper-2");
+    private static final PaperPlugin PAPER = new PaperPlugin();
+
+    @AutoClose
+    private static Receiver receiver;
+
+    @AutoClose
+    private static Stack stack;
+
+    @BeforeAll
+    static void start() throws IOException {
+        receiver = Receiver.open();
+        Path folder = Folders.createTemporary("refunds-packaged");
+        StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
+                .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + receiver.address())
+                .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET);
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
+    }
+
+    @Test
+    void a_plugins_refunds_are_paid_once_despite_lost_replies_and_one_webhook_returns_them_both() {
+        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
+            var caller = new IntakeClient(
+                    stack.applicationUrl(), StackCaller.NAME, stack.caller().secret());
+            for (String key : KEYS) {
+                shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
+                caller.post("/v1/refunds", key, IntakeClient.refundBody(key, 1_500, "EUR"));
+            }
+            KEYS.forEach(key -> shop.awaitState(key, "succeeded"));
+            List<ObjectNode> made = PAPER.refunds;
+            assertThat(made).map(refund -> refund.path("payment").asString()).containsExactlyInAnyOrderElementsOf(KEYS);
+
+            // Paper's word for a refund whose money came back.
+            made.forEach(refund -> refund.put("state", "torn"));
+            String webhook = "{\"refunds\":" + made + "}";
+            String acknowledgement = RestClient.create(stack.applicationUrl())
+                    .post()
+                    .uri("/webhooks/paper")
+                    .header("Paper-Signature", StripeAccount.hmac(PaperPlugin.WEBHOOK_SECRET, webhook))
+                    .body(webhook)
+                    .retrieve()
+                    .body(String.class);
+
+            assertThat(acknowledgement).isEqualTo("received");
+            KEYS.forEach(key -> shop.awaitState(key, "returned"));
+        }
+    }
+
+    @Test
+    void application_does_not_have_the_migration_password() throws IOException {
+        Path environment =
+                Path.of("/proc/" + stack.application().process().orElseThrow().pid() + "/environ");
+        assumeTrue(Files.exists(environment), "this system has no /proc");
+
+        String variables = Files.readString(environment, StandardCharsets.ISO_8859_1);
+        // As booleans, so that a failure prints no variable.
+        assertThat(variables.contains(stack.applicationSchema().password())).isTrue();
+        assertThat(variables.contains(stack.applicationSchema().migrationPassword()))
+                .isFalse();
+    }
+
+    @Test
+    void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
+        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
+            shop.awaitZero("events that wait", shop::waitingEvents);
+            CompletableFuture<Void> killed = new CompletableFuture<>();
+            receiver.behaviour = Receiver.after(killed);
+            shop.capture("pay-killed", 700, "TWD");
+            shop.refunds().request(new NewRefund("killed-1", "pay-killed", new Money(700, "TWD")));
+            shop.await(
+                    "the first event",
+                    "killed-1",
+                    () -> !EventsIT.heard(receiver, "killed-1").isEmpty());
+            shop.awaitState("killed-1", "succeeded");
+
+            stack.application().kill();
+            receiver.behaviour = Receiver.status(204);
+            killed.complete(null);
+            // Makes the interrupted delivery due at once.
+            shop.backdateEvents("30 SECOND");
+            stack.application().start();
+
+            shop.await(
+                    "the last event",
+                    "killed-1",
+                    () -> EventsIT.heard(receiver, "killed-1").contains("refund.succeeded"));
+            assertThat(EventsIT.heard(receiver, "killed-1"))
+                    .containsExactly("refund.accepted", "refund.accepted", "refund.succeeded");
+        }
+    }
+}

@@ -1,0 +1,414 @@
+package dev.refundfence.app.deployment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.RequestOptions;
+import com.nimbusds.jose.JOSEException;
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.deployment.AuthorizationServer.Account;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.FailoverScene;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.Stack;
+import io.opentelemetry.proto.collector.trace.v1.ExportTraceServiceRequest;
+import io.opentelemetry.proto.trace.v1.Span;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.security.oauth2.jwt.JwtClaimsSet;
+import org.springframework.web.client.RestClient;
+
+/** An instance as a larger shop runs it: just started, under a sub-path, with single sign-on and traces. */
+@EndToEndTest
+@TestMethodOrder(OrderAnnotation.class)
+@Tag("slow")
+class ProductionIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String CALLER = "sso-shop";
+    private static final List<String> BOTH = List.of("support", "finance");
+    private static final List<Span> SPANS = new CopyOnWriteArrayList<>();
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    private static AuthorizationServer issuer;
+    private static HttpServer collector;
+    private static Instance instance;
+    private static String url;
+    private static IntakeClient client;
+
+    @BeforeAll
+    static void start() throws IOException, JOSEException {
+        issuer = new AuthorizationServer();
+        collector =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/v1/traces", sent -> {
+                    ExportTraceServiceRequest.parseFrom(sent.getRequestBody()).getResourceSpansList().stream()
+                            .flatMap(resource -> resource.getScopeSpansList().stream())
+                            .forEach(caller -> SPANS.addAll(caller.getSpansList()));
+                    sent.sendResponseHeaders(200, -1);
+                    sent.close();
+                });
+        collector.start();
+        instance = STACK.addApplication(Map.ofEntries(
+                Map.entry("SERVER_SERVLET_CONTEXT_PATH", "/refunds"),
+                Map.entry(
+                        "OTEL_EXPORTER_OTLP_ENDPOINT",
+                        "http://127.0.0.1:" + collector.getAddress().getPort()),
+                Map.entry("OTEL_BSP_SCHEDULE_DELAY", "500"),
+                Map.entry("SPRING_TEMPORAL_WORKERS_0_TASKQUEUE", "refunds"),
+                Map.entry("SPRING_TEMPORAL_WORKERS_0_CAPACITY_MAXCONCURRENTACTIVITYEXECUTORS", "37"),
+                Map.entry("REFUNDS_SSO_ISSUER", issuer.issuer),
+                Map.entry("REFUNDS_SSO_CLIENT_ID", AuthorizationServer.CLIENT),
+                Map.entry("REFUNDS_SSO_CLIENT_SECRET", AuthorizationServer.SECRET),
+                Map.entry("REFUNDS_SSO_AUDIENCE", AuthorizationServer.AUDIENCE),
+                Map.entry("REFUNDS_SSO_PERSON_CLAIM", "email"),
+                Map.entry("REFUNDS_SSO_MAX_AGE", "10s"),
+                Map.entry("REFUNDS_SSO_ROLES_REVIEWER", "support"),
+                Map.entry("REFUNDS_SSO_ROLES_APPROVER", "finance,treasury"),
+                Map.entry("REFUNDS_OPERATORS_0_PERSON", "Ann@shop.example"),
+                Map.entry("REFUNDS_OPERATORS_1_PERSON", "zoe@shop.example")));
+        url = instance.url() + "/refunds";
+        client = new IntakeClient(url, CALLER, SharedStack.SECRET + CALLER);
+        instance.launch();
+        issuer.start(url + "/desk/login/back");
+        instance.awaitReady();
+    }
+
+    @AfterAll
+    static void stop() {
+        instance.stop();
+        issuer.close();
+        collector.stop(0);
+    }
+
+    @Test
+    @Order(1)
+    @Tag("long")
+    @Tag("cluster")
+    void cold_instance_accepts_forty_refunds_of_one_payment_at_once() {
+        SHOP.capture("busy", 4_000, "TWD");
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<CompletableFuture<String>> answers = IntStream.range(0, 40)
+                    .mapToObj(i -> CompletableFuture.supplyAsync(() -> askInTurn("busy-" + i), threads))
+                    .toList();
+            assertThat(answers).extracting(CompletableFuture::join).containsOnly("201 ready");
+        }
+
+        SHOP.awaitZero("refunds of the payment", () -> 40 - SHOP.count("succeeded"));
+        assertThat(SHOP.movedAtLedger("busy")).hasSize(40);
+    }
+
+    // On a starved machine a request may wait too long behind the caller's own ten. That is a 429, and never a 503.
+    private static String askInTurn(String key) {
+        return Stream.generate(() -> client.refund(key, "busy", 100).brief())
+                .limit(10)
+                .filter(answer -> !answer.equals("429 too_many_at_once"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void callers_trace_goes_on_through_claim_call_and_write_and_is_in_the_log() throws IOException {
+        String trace = UUID.randomUUID().toString().replace("-", "");
+        SHOP.capture("traced", 100, "TWD");
+
+        IntakeClient.send(client.signed("POST", "/v1/refunds", "traced", IntakeClient.refundBody("traced", 100, "TWD"))
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
+
+        List<String> steps = List.of(
+                "http post /v1/refunds",
+                "RunActivity:claim",
+                "RunActivity:send",
+                "ledger send",
+                "RunActivity:complete");
+        SHOP.await(
+                "the spans " + steps,
+                "traced",
+                () -> spans(trace).stream().map(Span::getName).toList().containsAll(steps));
+        assertThat(spans(trace))
+                .filteredOn(span -> span.getName().equals("ledger send"))
+                .singleElement()
+                .asString()
+                .contains("succeeded");
+        assertThat(Files.readAllLines(instance.log()))
+                .anySatisfy(line -> assertThat(line).contains("send of attempt", "\"traceId\":\"" + trace));
+    }
+
+    @Test
+    void span_of_a_request_has_its_route_and_not_its_path() {
+        String trace = "1bf7651916cd43dd8448eb211c80319c";
+
+        IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
+
+        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        assertThat(spans(trace)).asString().contains("/v1/payments/{paymentId}").doesNotContain("shop.example");
+    }
+
+    @Test
+    void span_of_a_failed_request_names_the_exception_and_does_not_quote_the_request() {
+        String trace = "2cf7651916cd43dd8448eb211c80319c";
+
+        RestClient.create()
+                .post()
+                .uri(url + "/desk/login")
+                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01")
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .header("Sec-Fetch-Site", "same-origin")
+                .body("name=ann&password=my-secret%zz")
+                .exchange((request, response) -> response.getStatusCode());
+
+        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        assertThat(spans(trace))
+                .asString()
+                .contains("InvalidParameterException")
+                .doesNotContain("my-secret");
+    }
+
+    private static List<Span> spans(String trace) {
+        return SPANS.stream()
+                .filter(span -> HexFormat.of()
+                        .formatHex(span.getTraceId().toByteArray())
+                        .equals(trace))
+                .toList();
+    }
+
+    @Test
+    void temporals_own_metrics_are_published_and_show_that_its_settings_are_obeyed() {
+        RestClient metrics = RestClient.create(instance.managementUrl() + "/actuator/prometheus");
+        String slots =
+                "temporal_worker_task_slots_available.*task_queue=\"refunds\",worker_type=\"ActivityWorker\".* 37.0";
+
+        SHOP.await(
+                "37 free slots",
+                "busy-0",
+                () -> metrics.get().retrieve().body(String.class).lines().anyMatch(line -> line.matches(slots)));
+    }
+
+    @Test
+    void clients_and_settlement_files_work_under_the_sub_path(@TempDir Path folder) throws Exception {
+        issuer.accounts.put("cli", new Account("cli@shop.example", BOTH));
+        assertThat(new HttpRefundClient(URI.create(url), CALLER, SharedStack.SECRET + CALLER).status("none"))
+                .isEmpty();
+        assertThat(RawRequest.call(instance.url(), "GET //refunds/desk", "Accept: text/html"))
+                .startsWith("HTTP/1.1 400");
+        assertThat(send(token("cli"), "/settlements/ledger", "text/csv", "nothing")
+                        .brief())
+                .isEqualTo("422 file_refused");
+
+        assertThat(RestClient.create()
+                        .get()
+                        .uri(url + "/v3/api-docs")
+                        .retrieve()
+                        .body(String.class))
+                .contains("\"url\" : \"/refunds\"");
+
+        String token =
+                issuer.token("cli", claims -> claims.issuedAt(Instant.now().plusSeconds(50)));
+        Process command = Commands.start(
+                Map.of("REFUNDS_URL", url, "REFUNDS_OPERATOR_TOKEN", token),
+                folder.resolve("out"),
+                "rate-limit",
+                "ledger");
+
+        assertThat(command.waitFor()).as("%s", folder.resolve("out")).isZero();
+    }
+
+    @Test
+    void two_accounts_of_one_person_are_never_four_eyes() {
+        DeskBrowser.assumeInstalled();
+        issuer.accounts.put("ann", new Account("ann@shop.example", BOTH));
+        issuer.accounts.put("ann-admin", new Account("ANN@shop.example", BOTH));
+        issuer.accounts.put("bob", new Account("bob@shop.example", List.of("treasury")));
+        String approval = ask("ann", "own");
+        String page = "/desk/approval?caller=" + CALLER + "&key=own";
+
+        assertThat(approve(token("ann-admin"), approval).brief()).isEqualTo("403 own_resolution");
+        String password = RawRequest.password(STACK.operators().first()).replace("Authorization: ", "");
+        assertThat(approve(password, approval).brief()).isEqualTo("403 own_resolution");
+        try (DeskBrowser ann = signOn("ann-admin", page);
+                DeskBrowser bob = signOn("bob", page)) {
+            assertThat(ann.text()).contains("You asked for this refund, so another person must approve it.");
+            assertThat(ann.press("Log out").assertAccessible().text()).contains("You are logged out.");
+
+            bob.press("Approve and send");
+
+            SHOP.awaitState("own", "succeeded");
+            assertThat(bob.follow("Providers").assertAccessible().text()).contains("Last 24 hours:");
+            assertThat(bob.page.locator("svg rect.sent").count()).isPositive();
+            assertThat((List<?>) bob.page.evaluate("[...document.querySelectorAll('[href], [src], [action]')]"
+                            + ".map(it => it.href ?? it.src ?? it.action).filter(it => !it.includes('/refunds/desk'))"))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void role_that_is_taken_away_stops_working_without_a_restart() {
+        DeskBrowser.assumeInstalled();
+        issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
+        issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
+        issuer.accounts.put("eve", new Account("eve@shop.example", List.of("sales")));
+        String approval = ask("cat", "orphaned");
+
+        try (DeskBrowser cat = signOn("cat", "/desk/zone");
+                DeskBrowser eve = signOn("eve", "/desk")) {
+            assertThat(eve.text()).contains("None of your groups has a role");
+            assertThat(cat.page.locator(".account").innerText()).contains("cat@shop.example", "reviewer, approver");
+            issuer.accounts.put("cat", new Account("cat@shop.example", List.of("finance")));
+            SHOP.await("the loss of the role", "orphaned", () -> !zonePage(cat).contains("reviewer"));
+            assertThat(zonePage(cat)).contains("approver");
+
+            assertThat(approve(token("dan"), approval).brief()).isEqualTo("409 author_removed");
+
+            issuer.accounts.remove("cat");
+            SHOP.await("the end of the session", "orphaned", () -> zonePage(cat).contains("Your session has ended."));
+        }
+        String rejection = "{\"reason\":\"she has left\"}";
+        assertThat(send(token("dan"), proposal(token("dan"), approval) + "/reject", "application/json", rejection)
+                        .status())
+                .isEqualTo(200);
+    }
+
+    private static String zonePage(DeskBrowser person) {
+        FailoverScene.pause();
+        return person.page.request().get(url + "/desk/zone").text();
+    }
+
+    @Test
+    void return_from_the_issuer_works_only_in_the_browser_that_began_the_login() {
+        DeskBrowser.assumeInstalled();
+        issuer.accounts.put("mal", new Account("mal@shop.example", BOTH));
+        try (DeskBrowser mal = DeskBrowser.withoutJavaScript(url)) {
+            mal.open("/desk").follow("Use single sign-on");
+            mal.page
+                    .request()
+                    .get(url + "/desk/login/oauth2/sso", RequestOptions.create().setMaxRedirects(0));
+
+            assertThat(enter(mal, "mal").text()).contains("begun in another browser");
+            assertThat(mal.open("/desk").text()).contains("Log in");
+        }
+    }
+
+    @Test
+    void token_is_refused_unless_it_is_ours_recent_and_names_a_person() throws JOSEException {
+        issuer.accounts.put("tom", new Account("tom@shop.example", BOTH));
+        List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
+                claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),
+                claims -> claims.issuer("https://other.example"),
+                claims -> claims.issuedAt(Instant.now().minusSeconds(60)),
+                claims -> claims.issuedAt(Instant.now().plusSeconds(3_600)),
+                claims -> claims.claims(all -> all.remove("iat")),
+                claims -> claims.claims(all -> all.remove("email")),
+                claims -> claims.claim("email", "tom @shop.example"),
+                claims -> claims.claim("email", "tom.too@shop.example"),
+                claims -> claims.claims(all -> all.remove("groups")),
+                claims -> claims.claims(all -> all.remove("email_verified")));
+        var forger = new AuthorizationServer();
+        forger.accounts.putAll(issuer.accounts);
+
+        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("more", "x".repeat(3_000))), "/reviews")
+                        .status())
+                .isEqualTo(200);
+        assertThat(faults)
+                .allSatisfy(fault -> assertThat(get("Bearer " + issuer.token("tom", fault), "/reviews")
+                                .brief())
+                        .isEqualTo("401 credentials_invalid"));
+        assertThat(get("Bearer " + forger.token("tom", claims -> claims.issuer(issuer.issuer)), "/reviews")
+                        .brief())
+                .isEqualTo("401 credentials_invalid");
+        assertThat(get("Bearer " + issuer.token("tom", claims -> claims.claim("groups", "sales")), "/reviews")
+                        .brief())
+                .isEqualTo("403 role_missing");
+    }
+
+    private static DeskBrowser signOn(String name, String page) {
+        return enter(DeskBrowser.at(url).open(page).follow("Use single sign-on"), name);
+    }
+
+    private static DeskBrowser enter(DeskBrowser atIssuer, String name) {
+        return atIssuer.type("Username", name)
+                .type("Password", AuthorizationServer.PASSWORD)
+                .press("Sign in");
+    }
+
+    private static String token(String name) {
+        return "Bearer " + issuer.token(name, claims -> {});
+    }
+
+    /** Returns the path of the refund. */
+    private static String ask(String name, String key) {
+        SHOP.capture(key, 100, "TWD");
+        String body = """
+                {"dry_run":false,"caller":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
+        warmUpTokenChecks();
+        assertThat(send(token(name), "/refunds", "application/json", body.formatted(CALLER, key))
+                        .status())
+                .isEqualTo(200);
+        return "/refunds/" + CALLER + "/" + key;
+    }
+
+    // The first token makes the instance discover the issuer and fetch its keys, which can outlast a token's ten
+    // seconds. So this one is dated ahead. It has its own account, because it would hide later changes of roles.
+    private static void warmUpTokenChecks() {
+        issuer.accounts.put("first", new Account("first@shop.example", BOTH));
+        String token =
+                issuer.token("first", claims -> claims.issuedAt(Instant.now().plusSeconds(50)));
+        assertThat(get("Bearer " + token, "/reviews").status()).isEqualTo(200);
+    }
+
+    private static Response approve(String login, String approval) {
+        return send(
+                login, proposal(login, approval) + "/approve", "application/json", "{\"effect\":\"send 1.00 TWD\"}");
+    }
+
+    private static String proposal(String login, String refund) {
+        return "/resolutions/" + get(login, refund).body().path("proposal");
+    }
+
+    private static Response get(String login, String path) {
+        return IntakeClient.send(request(login, path));
+    }
+
+    private static Response send(String login, String path, String type, String body) {
+        return IntakeClient.send(
+                request(login, path).header("Content-Type", type).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    private static HttpRequest.Builder request(String login, String path) {
+        return HttpRequest.newBuilder(URI.create(url + "/operator/v1" + path)).header("Authorization", login);
+    }
+}

@@ -1,0 +1,285 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The desk with a million refunds. Times depend on the machine, so they are printed; sizes and rows read are asserted. */
+@Tag("service")
+@Tag("long")
+@Tag("desk")
+class DeskScaleIT {
+
+    private static final int REFUNDS = Integer.getInteger("desk.refunds", 1_000_000);
+    private static final int LARGEST_PAGE_BYTES = 150_000;
+
+    // A window of the search has 10,000 refunds, each read in up to six indexes.
+    private static final long MOST_ROWS_READ = 70_000;
+    private static final int TRIES = 5;
+
+    private static final HttpClient CLIENT = HttpClient.newBuilder()
+            .cookieHandler(new CookieManager())
+            .followRedirects(HttpClient.Redirect.NORMAL)
+            .build();
+
+    private static Stack stack;
+    private static Connection administrator;
+    private static Statement sql;
+
+    @BeforeAll
+    @Timeout(1_800)
+    static void fill() throws Exception {
+        // The sweep would start a workflow for each refund in review.
+        StackPlan plan = StackPlan.temporary(Folders.createTemporary("desk-scale"))
+                .with("REFUNDS_SWEEP_EVERY", "1h")
+                .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
+        administrator = stack.database().connectAsAdministrator();
+        administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
+        // On a busy machine a batch takes longer than the usual time-out.
+        administrator.setNetworkTimeout(Runnable::run, 0);
+        sql = administrator.createStatement();
+        long start = System.nanoTime();
+        ManyRefunds.fill(sql, REFUNDS);
+        System.out.printf(Locale.ROOT, "%,d refunds stored in %d s%n", REFUNDS, millisSince(start) / 1_000);
+        var operator = stack.operators().first();
+        String token = matches(
+                        "name=\"_csrf\" value=\"([^\"]+)", get("/desk/login").body())
+                .getFirst();
+        String form = "name=" + operator.name() + "&_csrf=" + token + "&password="
+                + URLEncoder.encode(operator.secret(), StandardCharsets.UTF_8);
+        CLIENT.send(
+                request("/desk/login")
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .POST(HttpRequest.BodyPublishers.ofString(form))
+                        .build(),
+                BodyHandlers.discarding());
+    }
+
+    @AfterAll
+    static void stop() throws SQLException {
+        administrator.close();
+        stack.close();
+    }
+
+    /** Every page of the navigation, and the others with their costliest filters. */
+    private static Set<String> pages() throws Exception {
+        String navigation = matches(
+                        "(?s)<nav aria-label=\"Pages\">(.*?)</nav>",
+                        get("/desk").body())
+                .getFirst();
+        Set<String> pages = new LinkedHashSet<>(matches("href=\"([^\"]+)", navigation));
+        LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(100);
+        String oneDay = "from=" + day + "&to=" + day;
+        Stream.of(
+                        "q=return-00020021",
+                        "q=order-00020021",
+                        "q=pi_order-00020021",
+                        "q=re_00020021",
+                        "q=74000000000000000020021",
+                        "q=20021",
+                        "q=19.99",
+                        "q=42.37",
+                        "q=nothing",
+                        "state=failed",
+                        "state=on_its_way",
+                        "state=cancelled",
+                        "caller=kiosk",
+                        "currency=CHF",
+                        "provider=stripe&currency=JPY",
+                        oneDay,
+                        "when=given_back&" + oneDay,
+                        "when=given_back&from=" + day.minusDays(2) + "&to=" + day,
+                        "when=given_back&to=" + day,
+                        "when=given_back&currency=CHF")
+                .forEach(filter -> pages.add("/desk/find?" + filter));
+        pages.add(matches(
+                        "rel=\"next\" href=\"([^\"]+)",
+                        get("/desk/find?to=" + day).body())
+                .getFirst()
+                .replace("&amp;", "&"));
+        Stream.of(
+                        "?order=MONEY",
+                        "?cause=outcome_unknown&from=100",
+                        "/news?seen=0",
+                        "/many?cause=outcome_unknown",
+                        "/refund?caller=shop&key=return-00020021",
+                        "/refund?caller=shop&key=return-00020011",
+                        "/decide?caller=shop&key=return-00020011",
+                        "/payment?caller=shop&id=order-00020021",
+                        "/batches",
+                        "/approvals",
+                        "/approval?caller=shop&key=return-00020013",
+                        "/audit?who=nobody",
+                        "/audit?key=return-00020013",
+                        "/audit?action=resolve",
+                        "/audit?" + oneDay,
+                        "/zone")
+                .forEach(page -> pages.add("/desk" + page));
+        return pages;
+    }
+
+    @Test
+    @Timeout(600)
+    void no_page_is_large_or_reads_many_rows() throws Exception {
+        List<String> faults = new ArrayList<>();
+        System.out.println("first ms | median ms |  KB | rows read | page");
+        for (String page : pages()) {
+            long[] millis = new long[TRIES + 1];
+            long rows = Long.MAX_VALUE;
+            HttpResponse<String> response = null;
+            for (int i = 0; i <= TRIES; i++) {
+                long before = rowsRead();
+                long start = System.nanoTime();
+                response = get(page);
+                millis[i] = millisSince(start);
+                // The counters are the whole server's, and background tasks only add to them.
+                rows = Math.min(rows, rowsRead() - before);
+            }
+            Arrays.sort(millis, 1, millis.length);
+            int bytes = response.body().getBytes(StandardCharsets.UTF_8).length;
+            String line = String.format(
+                    Locale.ROOT,
+                    "%8d | %9d | %3d | %9d | %s",
+                    millis[0],
+                    millis[1 + TRIES / 2],
+                    bytes / 1_000,
+                    rows,
+                    page);
+            System.out.println(line);
+            if (response.statusCode() / 100 != 2
+                    || response.uri().getPath().contains("login")
+                    || bytes > LARGEST_PAGE_BYTES
+                    || rows > MOST_ROWS_READ) {
+                faults.add("HTTP " + response.statusCode() + line);
+            }
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    @Timeout(600)
+    void month_is_added_up_and_exported_whole() throws Exception {
+        LocalDate last = LocalDate.now(ZoneOffset.UTC).minusDays(30);
+        LocalDate first = last.minusDays(29);
+        String month = "?when=given_back&from=" + first + "&to=" + last;
+        long expected = number("SELECT COUNT(*) FROM outflows WHERE booked_at >= '" + first + "' AND booked_at < '"
+                + last.plusDays(1) + "'");
+        String page = slowPage("/desk/find" + month + "&sums=all");
+        long start = System.nanoTime();
+        long lines = CLIENT.send(request("/desk/find.csv" + month).build(), BodyHandlers.ofLines())
+                .body()
+                .count();
+        System.out.printf(Locale.ROOT, "%,d refunds exported in %d ms%n", expected, millisSince(start));
+
+        assertThat(lines).isEqualTo(expected + 1);
+        assertThat(matches("\"hint\">([\\d,]+) refund", page).stream()
+                        .mapToLong(count -> Long.parseLong(count.replace(",", "")))
+                        .sum())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    @Timeout(600)
+    void statement_of_a_day_after_forty_others_is_a_small_page() throws Exception {
+        for (int i = 0; i < TRIES; i++) {
+            assertThat(slowPage("/desk/reconciliation/statement?id=1"))
+                    .contains("differences are open", "Another amount");
+        }
+    }
+
+    private static String slowPage(String path) throws Exception {
+        long begun = System.nanoTime();
+        String page = get(path).body();
+        System.out.printf(Locale.ROOT, "%d ms, %d KB: %s%n", millisSince(begun), page.length() / 1_000, path);
+        assertThat(page).hasSizeLessThan(LARGEST_PAGE_BYTES);
+        return page;
+    }
+
+    // The file is larger than the sockets' buffers, so the server cannot finish before the client reads on.
+    @Test
+    void export_that_fails_midway_does_not_look_complete() throws Exception {
+        try (InputStream file = CLIENT.send(request("/desk/find.csv").build(), BodyHandlers.ofInputStream())
+                .body()) {
+            sql.execute("RENAME TABLE provider_observations TO gone");
+            try {
+                assertThatThrownBy(() -> file.transferTo(OutputStream.nullOutputStream()))
+                        .isInstanceOf(IOException.class);
+            } finally {
+                sql.execute("RENAME TABLE gone TO provider_observations");
+            }
+        }
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(stack.applicationUrl() + path));
+    }
+
+    private static HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return CLIENT.send(request(path).build(), BodyHandlers.ofString());
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static long rowsRead() throws SQLException {
+        long rows = 0;
+        try (ResultSet counters = sql.executeQuery("SHOW GLOBAL STATUS LIKE 'Handler_read%'")) {
+            while (counters.next()) {
+                rows += counters.getLong(2);
+            }
+        }
+        return rows;
+    }
+
+    private static long number(String query) throws SQLException {
+        try (ResultSet row = sql.executeQuery(query)) {
+            row.next();
+            return row.getLong(1);
+        }
+    }
+
+    private static long millisSince(long nanoTime) {
+        return (System.nanoTime() - nanoTime) / 1_000_000;
+    }
+}

@@ -1,0 +1,269 @@
+package dev.refundfence.app.desk.batch;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.FilePayload;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.DeskScene;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.StackOperators.Operator;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A support person refunds a cancelled event in a real browser, from the spreadsheet's file to the result. Stripe's records judge. */
+@EndToEndTest
+@Tag("slow")
+class DeskBatchIT {
+
+    private static final String CALLER = "gallery";
+
+    // As Excel saves "CSV UTF-8" in Germany.
+    private static final String HEADER =
+            "\uFEFFoperation_key;payment_id;provider;provider_payment_id;captured;amount;reason;currency\r\n";
+
+    private static DeskScene scene;
+
+    @BeforeAll
+    static void start() {
+        DeskBrowser.assumeInstalled();
+        scene = new DeskScene(CALLER);
+    }
+
+    @AfterAll
+    static void close() {
+        if (scene != null) {
+            scene.close();
+        }
+    }
+
+    @Test
+    void a_cancelled_festival_is_paid_once_with_one_approval_and_one_top_up() throws IOException {
+        List<String> tickets = keys("festival-", 80);
+        tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 8_950, "eur"));
+        scene.refunded("festival-early", new Money(4_000, "EUR"), "asked by phone");
+        String declined = tickets.get(20);
+        scene.stripe.refuseNext(DeskScene.atStripe(declined), "\"code\":\"account_invalid\"");
+        List<String> unfunded = tickets.subList(50, 80);
+        unfunded.forEach(key -> scene.stripe.simulateLowBalance(DeskScene.atStripe(key)));
+        String file = HEADER
+                + tickets.stream()
+                        .map(key -> "%s;order-%s;stripe;%s;89,50;all;=1+1;EUR\r\n"
+                                .formatted(key, key, DeskScene.atStripe(key)))
+                        .collect(Collectors.joining())
+                + "festival-again;pay-festival-early;;;;40,00;;EUR\r\n"
+                + "festival-more;pay-festival-early;;;;30,00;;EUR\r\n"
+                + "festival-typo;fair-77;;;;12,50;;EUR\r\n"
+                + "<img src=x>;fair-78;;;;1;;EUR\r\n";
+
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            ann.open("/desk/batches").follow("Upload a file").assertAccessible();
+            assertThat(upload(ann, "operation_key,<img src=x>\r\n1,2\r\n".getBytes(UTF_8))
+                            .text())
+                    .contains("nothing of it is paid", "missing columns: payment_id", "<img src=x>");
+            awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
+            assertThat(ann.assertAccessible().text())
+                    .contains(
+                            "1 line may pay a customer a second time",
+                            "3 lines are refused",
+                            "counting the lines above",
+                            "festival-typo fair-77 12,50 Refused No such payment is known",
+                            "<img src=x>",
+                            "another person must approve it")
+                    .doesNotContain("Approve and send");
+            String page = ann.page.url().substring(scene.stack.applicationUrl().length());
+            assertThat(scene.shop.storedRefunds("festival-")).isOne();
+            // Too late: the approver is shown this line as refused.
+            scene.shop.capture("fair-77", 5_000, "EUR");
+
+            bob.open("/desk")
+                    .follow("Batch summer-festival.csv waits for approval")
+                    .picture("batch-preview");
+            bob.page.evaluate("document.querySelector('#meant').required = false");
+            assertThat(bob.press("Approve and send €7,200.00, with that line").text())
+                    .contains("The batch was not approved");
+            bob.toggle("I have checked").press("Approve and send €7,200.00, with that line");
+
+            // Her page follows by itself.
+            awaitText(ann.open(page), "Our balance at Stripe is too low");
+            awaitText(ann, "Provider declines for now");
+            ann.assertAccessible().picture("batch-paused");
+            assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
+            unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
+            bob.open(page).type("How the balance at Stripe was topped up", "transfer 4711");
+            bob.press("Report the top-up and go on");
+            awaitText(ann, "80 of 81 refunds paid");
+
+            ann.follow("Stop refreshing").follow("Decide together for “Provider declines for now");
+            assertThat(DeskScene.decide(ann, "Send it again", "Decide the selected"))
+                    .contains("1 of 1 saved");
+            bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));
+            awaitText(ann.open(page), "Finished");
+            List<String> result = ann.assertAccessible().download("Download the result");
+
+            assertThat(result).hasSize(85).noneMatch(line -> line.contains(";=1+1"));
+            assertThat(result).filteredOn(line -> line.contains(";paid;")).hasSize(81);
+            assertThat(result).filteredOn(line -> line.contains(";refused;")).hasSize(3);
+            assertThat(ann.follow("Find its refunds").text()).contains("€7,200.00", "81 refunds");
+            assertThat(bob.open("/desk/audit?action=export").text()).contains("batch-" + page.replaceAll("\\D", ""));
+
+            // The payment fair-77 is known by now, so the same file gets a new preview.
+            awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund for €12.50");
+            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no second one was made");
+            assertThat(ann.text()).contains("Asked for before 81");
+            assertThat(ann.follow("Cancel the batch")
+                            .type("Reason", "paid by transfer")
+                            .press("Cancel the batch")
+                            .text())
+                    .contains("Nothing was paid");
+            ann.open("/desk/batches").assertAccessible();
+        }
+        assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8_950L));
+        assertThat(scene.moved("festival-early")).containsExactly(4_000L, 4_000L);
+        assertThat(scene.shop.movedAtLedger("fair-77")).isEmpty();
+    }
+
+    @Test
+    void stripes_export_is_paid_with_one_upload_and_without_javascript() throws IOException {
+        List<String> orders = keys("gala-", 12);
+        List<String> rows = new ArrayList<>();
+        for (String order : orders) {
+            String payment = DeskScene.atStripe(order);
+            scene.stripe.capture(payment, 4_500, "eur");
+            rows.add(exportRow(FakeStripe.chargeOf(payment), payment, "Paid"));
+        }
+        String retried = DeskScene.atStripe(orders.getFirst());
+        rows.addFirst(exportRow(scene.stripe.addFailedCharge(retried), retried, "Failed"));
+
+        try (DeskBrowser ann = scene.ann();
+                DeskBrowser bob = scene.bob()) {
+            uploadExport(bob, rows);
+            assertThat(ann.open(pathOf(bob)).text()).contains("This file waits no longer");
+            assertThat(bob.text()).contains("The file has 13 lines", "Failed 1 line Paid 12 lines", "<b>Gala</b>");
+            bob.choose("The same amount for each").type("Amount", "1,000").type("Occasion", "Winter gala");
+            assertThat(bob.press("Check and show the preview").text()).contains("without a separator for thousands");
+            bob.choose("All that is left").press("Check and show the preview");
+
+            String page = pathOf(bob);
+            awaitText(ann.open(page), "12 refunds for €540.00");
+            assertThat(ann.assertAccessible().text()).contains("Left out 1").doesNotContain("is refused");
+            awaitText(ann.press("Approve and send €540.00"), "Finished");
+            List<String> result = bob.open(page).download("Download the result");
+            assertThat(result)
+                    .filteredOn(line -> line.contains(",paid,succeeded,45.00,45.00,EUR,"))
+                    .hasSize(12);
+            assertThat(result).noneMatch(line -> line.contains("@example.com"));
+            assertThat(result.get(1)).contains(",skipped,").endsWith("Status: failed");
+
+            uploadExport(ann, rows.reversed())
+                    .assertAccessible()
+                    .picture("batch-columns")
+                    .type("Occasion", "winter-gala");
+            ann.select("Column with the status", "Captured").press("Check and show the preview");
+            assertThat(ann.text()).contains("Tick the statuses", "true 12 lines false 1 line");
+            awaitText(ann.toggle("false").press("Check and show the preview"), "Asked for before");
+            assertThat(ann.text()).contains("Asked for before 12", "Left out 1");
+            ann.follow("Cancel the batch").type("Reason", "nothing new").press("Cancel the batch");
+
+            String waiting = pathOf(uploadExport(ann, rows));
+            assertThat(ann.press("Delete the file").open(waiting).text()).contains("This file waits no longer");
+        }
+        assertThat(orders).allSatisfy(order -> assertThat(scene.moved(order)).containsExactly(4_500L));
+    }
+
+    private static String exportRow(String charge, String payment, String status) {
+        return "%s,2026-11-02 10:00:00,45.00,0.00,eur,%s,<b>Gala</b>,%s,buyer%s@example.com,%s\n"
+                .formatted(charge, status.equals("Paid"), status, payment.substring(payment.length() - 2), payment);
+    }
+
+    private static DeskBrowser uploadExport(DeskBrowser person, List<String> rows) {
+        String file =
+                "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Description,Status,Customer Email,PaymentIntent ID\n"
+                        + String.join("", rows);
+        return upload(person, "unified_payments.csv", file.getBytes(UTF_8), "Caller", "Upload and check");
+    }
+
+    private static String pathOf(DeskBrowser person) {
+        return person.page.url().substring(scene.stack.applicationUrl().length());
+    }
+
+    @Test
+    void in_chinese_a_batch_is_paused_resumed_and_cancelled_and_pays_nothing() throws IOException {
+        List<String> tickets = keys("concert-", 5);
+        tickets.forEach(key -> scene.stripe.capture(DeskScene.atStripe(key), 300_000, "twd"));
+        String file = "operation_key,provider,provider_payment_id,captured,amount,reason,currency\r\n"
+                + tickets.stream()
+                        .map(key -> key + ",stripe," + DeskScene.atStripe(key) + ",3000,\"1,500\",演唱會取消,TWD\r\n")
+                        .collect(Collectors.joining())
+                + "concert-x,stripe,pi_concertx,3000,全部,演唱會取消,TWD\r\n";
+
+        scene.shop.allowSendsTo("stripe", false);
+        try (DeskBrowser ann = inChinese(scene.stack.operators().first());
+                DeskBrowser bob = inChinese(scene.stack.operators().second())) {
+            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "呼叫端", "上傳並檢查")
+                            .text())
+                    .contains("整份檔案不受理", "CSV UTF-8");
+            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "呼叫端", "上傳並檢查"), "5 筆退款，共 NT$7,500");
+            assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
+
+            bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
+            assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
+                    .contains("Stripe 已暫停送出")
+                    .doesNotContain("預計");
+            assertThat(bob.press("暫停").text()).contains("暫停了這個批次");
+            assertThat(bob.press("恢復送出").text()).contains("支付中");
+            bob.follow("所有列").assertAccessible().follow("回到批次");
+            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("目前已退款的 0 筆", "最多 5 筆");
+            bob.type("原因", "改為延期").press("確定取消批次");
+            scene.shop.allowSendsTo("stripe", true);
+
+            awaitText(bob, "下載結果");
+            assertThat(bob.download("下載結果"))
+                    .filteredOn(line -> line.contains("演唱會取消,TWD,cancelled,"))
+                    .hasSize(5);
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+        assertThat(tickets).allSatisfy(key -> assertThat(scene.moved(key)).isEmpty());
+    }
+
+    private static List<String> keys(String prefix, int count) {
+        return IntStream.range(1001, 1001 + count).mapToObj(i -> prefix + i).toList();
+    }
+
+    private static DeskBrowser inChinese(Operator operator) {
+        return DeskBrowser.inLanguage(scene.stack.applicationUrl(), "zh-TW")
+                .open("/desk/login")
+                .type("帳號", operator.name())
+                .type("密碼", operator.secret())
+                .press("登入");
+    }
+
+    private static DeskBrowser upload(DeskBrowser person, byte[] file) {
+        return upload(person, "summer-festival.csv", file, "Caller", "Upload and check");
+    }
+
+    private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {
+        person.open("/desk/batches/new").select(shop, CALLER).tabTo(person.page.locator("#file"));
+        person.page.setInputFiles("#file", new FilePayload(name, "text/csv", file));
+        return person.press(button);
+    }
+
+    /** Reloads nothing, so it passes only if the page refreshes itself. */
+    private static void awaitText(DeskBrowser person, String text) {
+        assertThat(person.page.locator("main")).containsText(text);
+        person.page.waitForLoadState();
+    }
+}

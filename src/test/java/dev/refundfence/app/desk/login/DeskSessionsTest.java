@@ -1,0 +1,159 @@
+package dev.refundfence.app.desk.login;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.app.desk.Visitor;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.mock.web.MockCookie;
+import org.springframework.mock.web.MockHttpServletRequest;
+
+/** When a session at the desk begins and ends, and what its cookie and its rows are worth to an attacker. */
+@Tag("service")
+class DeskSessionsTest {
+
+    private static final String COOKIE = "desk-session";
+    private static final String PAGE = "/desk/zone";
+
+    private final DeskFixture desk = DeskFixture.shared();
+    private final Visitor vera = new Visitor(desk).logIn("vera");
+    private final String session = ids(vera.cookies.get(COOKIE)).getFirst();
+    private final String own = " WHERE SESSION_ID = '" + session + "'";
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "x",
+                "ann:x",
+                "AAAA",
+                "::",
+                "AAAAAAAAAAAAAAAAAAAAAAAA",
+                "AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"
+            })
+    void a_made_up_cookie_names_no_session_and_so_costs_no_query(String cookie) {
+        assertThat(ids(cookie)).isEmpty();
+    }
+
+    @Test
+    void the_tables_give_neither_a_cookie_nor_a_readable_attribute() {
+        assertThat(ids(session)).isEmpty();
+        assertThat(ids(Base64.getUrlEncoder().encodeToString(session.getBytes(ISO_8859_1))))
+                .isEmpty();
+        assertThat(number("SELECT COUNT(*) FROM SPRING_SESSION_ATTRIBUTES")).isPositive();
+        assertThat(number("SELECT COUNT(*) FROM SPRING_SESSION_ATTRIBUTES WHERE ATTRIBUTE_BYTES LIKE '%vera%'"))
+                .isZero();
+    }
+
+    @Test
+    void a_login_that_is_copied_to_another_session_is_useless() {
+        String ann = ids(new Visitor(desk).logIn("ann").cookies.get(COOKIE)).getFirst();
+        desk.store.rows.execute(
+                "UPDATE SPRING_SESSION_ATTRIBUTES mine, SPRING_SESSION me, SPRING_SESSION_ATTRIBUTES hers,"
+                        + " SPRING_SESSION her SET mine.ATTRIBUTE_BYTES = hers.ATTRIBUTE_BYTES"
+                        + " WHERE mine.SESSION_PRIMARY_ID = me.PRIMARY_ID AND hers.SESSION_PRIMARY_ID = her.PRIMARY_ID"
+                        + " AND mine.ATTRIBUTE_NAME = hers.ATTRIBUTE_NAME"
+                        + " AND me.SESSION_ID = '" + session + "' AND her.SESSION_ID = '" + ann + "'");
+
+        assertEnded(vera);
+    }
+
+    @Test
+    void a_cookie_from_before_the_login_or_the_logout_is_useless() {
+        Visitor before = copyOf(vera);
+        vera.logIn("ann");
+        Visitor after = copyOf(vera);
+
+        assertEnded(before);
+        assertThat(after.get(PAGE).status()).isEqualTo(200);
+        assertThat(vera.post("/desk/logout", "").location()).isEqualTo("/desk/login?why=out");
+        assertEnded(after);
+    }
+
+    @Test
+    void a_wrong_password_starts_no_session_and_keeps_the_page_to_return_to() {
+        Visitor stranger = new Visitor(desk);
+
+        String again = stranger.post("/desk/login", "name=nobody&password=wrong&next=" + PAGE)
+                .location();
+
+        assertThat(stranger.get(again).body()).contains("The name or the password is wrong.", "value=\"" + PAGE);
+        assertThat(stranger.cookies).doesNotContainKey(COOKIE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000",
+                "CREATION_TIME = CREATION_TIME - 12 * 3600000"
+            })
+    void a_session_ends_after_an_idle_hour_or_twelve_hours(String ageing) {
+        desk.store.rows.execute("UPDATE SPRING_SESSION SET " + ageing + own);
+
+        assertEnded(vera);
+    }
+
+    @Test
+    void a_page_counts_as_use_and_its_polling_does_not() {
+        desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
+        long lastUse = number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own);
+        Visitor polling = copyOf(vera);
+        polling.headers.put("HX-Request", "true");
+
+        assertThat(polling.get(PAGE).status()).isEqualTo(200);
+        assertThat(number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own)).isEqualTo(lastUse);
+        vera.get(PAGE);
+        assertThat(number("SELECT LAST_ACCESS_TIME FROM SPRING_SESSION" + own)).isGreaterThan(lastUse);
+    }
+
+    @Test
+    @Tag("slow")
+    void pages_stay_readable_while_the_session_cannot_be_written() throws SQLException {
+        desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
+        var access = desk.store.access;
+        try (Connection holder = DriverManager.getConnection(access.url(), access.user(), access.password());
+                Statement sql = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            sql.execute("SELECT * FROM SPRING_SESSION" + own + " FOR UPDATE");
+
+            assertThat(vera.get(PAGE).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void a_flash_message_is_shown_once() {
+        String next = vera.post(PAGE, "zone=Asia/Taipei").location();
+
+        assertThat(vera.get(next).body()).contains("Times are now shown");
+        assertThat(vera.get(next).body()).doesNotContain("Times are now shown");
+    }
+
+    private static void assertEnded(Visitor visitor) {
+        assertThat(visitor.get(PAGE).location()).startsWith("/desk/login?why=ended");
+    }
+
+    private Visitor copyOf(Visitor original) {
+        Visitor copy = new Visitor(desk);
+        copy.cookies.putAll(original.cookies);
+        return copy;
+    }
+
+    private List<String> ids(String cookie) {
+        var request = new MockHttpServletRequest();
+        request.setCookies(new MockCookie(COOKIE, cookie));
+        return desk.context.getBean(DeskSessions.class).resolveSessionIds(request);
+    }
+
+    private long number(String query) {
+        return desk.store.transactions.read(sql -> sql.fetchSingle(query).get(0, Long.class));
+    }
+}

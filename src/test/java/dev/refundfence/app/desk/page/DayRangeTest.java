@@ -1,0 +1,49 @@
+package dev.refundfence.app.desk.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.http.ProblemException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class DayRangeTest {
+    private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+    private static DayRange days(Map<String, String> filters) {
+        return DayRange.of(ListFilters.of(filters, List.of("from", "to", "zone")), BERLIN);
+    }
+
+    @Test
+    void day_on_which_the_clocks_go_back_has_25_hours() {
+        DayRange day = days(Map.of("from", "2026-10-25", "to", "2026-10-25", "zone", ""));
+        assertThat(day.start()).isEqualTo("2026-10-24T22:00:00Z");
+        assertThat(day.end()).isEqualTo("2026-10-25T23:00:00Z");
+    }
+
+    @Test
+    void address_keeps_its_zone_for_a_reader_elsewhere() {
+        DayRange days = days(Map.of("from", "2026-03-02", "to", "2026-03-01", "zone", "Asia/Taipei"));
+        assertThat(days.start()).isEqualTo("2026-02-28T16:00:00Z");
+        assertThat(days.addToFilters(new ListFilters(Map.of())).toUrl("/x"))
+                .isEqualTo("/x?from=2026-03-01&to=2026-03-02&zone=Asia%2FTaipei");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "from, 2026-02-30, from must be a day",
+        "to, +999999999-12-31, to must be a day",
+        "zone, Mars, zone must be",
+        "form, 2026-01-01, does not know"
+    })
+    void filter_that_cannot_be_read_is_refused_by_name(String name, String value, String refusal) {
+        assertThatThrownBy(() -> days(Map.of(name, value)))
+                .isInstanceOfSatisfying(
+                        ProblemException.class,
+                        refused -> assertThat(refused.problem().detail()).contains(refusal));
+    }
+}

@@ -1,0 +1,217 @@
+package dev.refundfence.app.desk.refund;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.FormData;
+import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Asking for refunds at the desk, and a second person's approval, in a real browser. */
+@EndToEndTest
+@Tag("slow")
+class DeskNewRefundIT {
+
+    private static final String CALLER = "gallery";
+    private static final String SCRIPT = "\"><img src=x onerror=alert(1)>";
+
+    private static Stack stack;
+    private static Shop shop;
+    private static DeskBrowser ann;
+    private static DeskBrowser bob;
+
+    @BeforeAll
+    static void logIn() {
+        DeskBrowser.assumeInstalled();
+        stack = SharedStack.STACK;
+        shop = Shop.at(stack, CALLER);
+        shop.capture("order-8001", 12_000, "EUR");
+        ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
+        bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
+    }
+
+    @AfterAll
+    static void close() {
+        if (bob != null) {
+            ann.close();
+            bob.close();
+            shop.close();
+        }
+    }
+
+    /** Sends a form as this person, whatever their page offers, and returns the HTML of the answer. */
+    private static String post(DeskBrowser person, String path, Map<String, String> fields) {
+        FormData form = FormData.create()
+                .set("_csrf", person.page.locator("[name=_csrf]").first().inputValue());
+        fields.forEach(form::set);
+        return person.page
+                .request()
+                .post(stack.applicationUrl() + path, RequestOptions.create().setForm(form))
+                .text();
+    }
+
+    /** The cursor behind every refund that exists now. Other tests may have left refunds that wait. */
+    private static String cursorOfNow() {
+        SchemaAccess access = stack.applicationSchema();
+        return JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()))
+                .sql("SELECT CONCAT(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)), '-0')")
+                .query(String.class)
+                .single();
+    }
+
+    @Test
+    void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
+        ann.open("/desk/payment?caller=gallery&id=order-8001")
+                .follow("Refund this payment")
+                .assertAccessible();
+        String form = ann.page.url().substring(stack.applicationUrl().length());
+        String key = form.replaceAll(".*key=", "");
+        assertThat(ann.type("Amount", "1,500")
+                        .type("Reason", SCRIPT)
+                        .press("Preview")
+                        .text())
+                .contains("look like 1500.00");
+        assertThat(ann.type("Amount", "150").press("Preview").text()).contains("of the payment. €120.00 is left");
+        ann.type("Amount", "45,50").press("Preview").assertAccessible();
+        assertThat(ann.text()).contains("Refund €45.50?", "Left after this refund €74.50", SCRIPT);
+        assertThat(shop.storedRefunds(key)).isZero();
+
+        assertThat(ann.press("Ask for this refund").text()).contains("once a second person has approved it");
+        var again =
+                Map.of("step", "send", "caller", CALLER, "payment", "order-8001", "amount", "45.50", "reason", "again");
+        assertThat(post(ann, "/desk/new-refund?key=" + key, again)).contains("No second one was made");
+        assertThat(ann.open(form).text()).contains("This form was already sent");
+
+        ann.follow("Start a new refund")
+                .type("Payment", "order-8001")
+                .type("Amount", "45.50")
+                .type("Reason", "again");
+        assertThat(ann.press("Preview").text()).contains("already has a refund of the same amount");
+
+        String approval = "/desk/approval?caller=gallery&key=" + key;
+        assertThat(ann.open(approval).text())
+                .contains("another person must approve")
+                .doesNotContain("Approve and send");
+        String seen = ann.page.locator("[name=refund]").inputValue();
+        assertThat(post(ann, "/desk/approvals/approve", Map.of("refund", seen)))
+                .contains("another person must approve");
+        assertThat(post(bob, "/desk/approvals/approve", Map.of("refund", CALLER + "/" + key + "/0")))
+                .contains("was not approved");
+        assertThat(shop.attempts(key)).isEmpty();
+
+        assertThat(bob.open(approval).assertAccessible().text()).contains("wallet-order-8001/order-8001", SCRIPT);
+        assertThat(bob.press("Approve and send €45.50").text()).contains("1 refund is approved");
+        assertThat(ann.type("Reason for rejecting", "too late").press("Reject").text())
+                .contains("was not rejected");
+        shop.awaitState(key, "succeeded");
+        post(bob, "/desk/approvals/approve", Map.of("refund", seen));
+        assertThat(shop.movedAtLedger("order-8001")).containsExactly(4_550L);
+        assertThat(bob.open("/desk/audit?key=" + key).text())
+                .containsOnlyOnce("Asked for a refund " + key)
+                .containsOnlyOnce("Approved a decision Send it " + key);
+    }
+
+    @Test
+    void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
+        shop.capture("order-8002", 10_000, "EUR");
+        String waiting = "/desk/approvals?after=" + cursorOfNow();
+        String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
+        assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
+
+        shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
+        assertThat(bob.press("Approve and send").text())
+                .contains("was not approved: look again", "beside 40.00 EUR in other refunds");
+
+        IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
+        assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");
+        assertThat(bob.open(waiting).text())
+                .contains("€40.00 Same as another refund")
+                .doesNotContain("Approve all");
+
+        // Other tests of the shared stack wait until no refund is open.
+        bob.page.getByRole(AriaRole.CHECKBOX).all().forEach(box -> box.press("Space"));
+        assertThat(bob.type("Reason for rejecting", "a trick")
+                        .press("Reject the ticked")
+                        .text())
+                .contains("11 refunds are rejected");
+    }
+
+    @Test
+    void a_refund_is_refused_if_a_colleague_has_made_one_since_its_preview() {
+        shop.capture("order-8009", 12_000, "EUR");
+        ann.open("/desk/payment?caller=gallery&id=order-8009")
+                .follow("Refund this payment")
+                .type("Amount", "30")
+                .type("Reason", "broken")
+                .press("Preview");
+        String colleagues = ask("order-8009", "30", "broken");
+
+        assertThat(ann.press("Ask for this refund").text()).contains("balance has changed since the preview");
+        // Other classes wait until no refund is open.
+        assertThat(shop.refunds().cancel(colleagues)).isEqualTo(Cancellation.CANCELLED);
+    }
+
+    /** Returns the operation key. */
+    private static String ask(String payment, String amount, String reason) {
+        String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
+        assertThat(post(
+                        ann,
+                        "/desk/new-refund?key=" + key,
+                        Map.of("step", "send", "payment", payment, "amount", amount, "reason", reason)))
+                .contains("The refund is recorded");
+        return key;
+    }
+
+    @Test
+    void viewer_may_not_ask_approve_or_close_the_day_and_no_file_is_read_before_the_login() {
+        try (DeskBrowser viewer = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
+            FormData file = FormData.create().set("file", new FilePayload("a.csv", "text/csv", new byte[1]));
+            assertThat(viewer.page
+                            .request()
+                            .post(
+                                    stack.applicationUrl() + "/desk/batches/upload",
+                                    RequestOptions.create().setMultipart(file))
+                            .url())
+                    .contains("/desk/login");
+            assertThat(viewer.logIn(SharedStack.VIEWER).open("/desk/new-refund").text())
+                    .contains("Only a reviewer may ask");
+            for (String path : List.of(
+                    "new-refund",
+                    "batches/upload",
+                    "batches/columns",
+                    "batch/approve",
+                    "batch/pause",
+                    "batch/resume",
+                    "batch/handled",
+                    "batch/check-again",
+                    "batch/cancel",
+                    "batch/topped-up",
+                    "new-refund/provider",
+                    "approvals/approve",
+                    "approvals/reject",
+                    "reconciliation/file",
+                    "reconciliation/explain")) {
+                assertThat(post(viewer, "/desk/" + path, Map.of())).as(path).contains("Your role does not allow this");
+            }
+        }
+    }
+}

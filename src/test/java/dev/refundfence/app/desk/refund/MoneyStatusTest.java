@@ -1,0 +1,193 @@
+package dev.refundfence.app.desk.refund;
+
+import static dev.refundfence.app.desk.refund.SampleRefund.failed;
+import static dev.refundfence.app.desk.refund.SampleRefund.held;
+import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.review.DecisionForm;
+import dev.refundfence.engine.report.QueuePositions.QueuePosition;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+
+/** What support is told to say in cases that are hard to bring about in a browser. */
+class MoneyStatusTest {
+
+    @Test
+    void after_a_lost_reply_no_reason_makes_the_refund_unpaid() {
+        for (HoldReason hold : HoldReason.values()) {
+            assertThat(held(hold).sent("unknown").status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
+        }
+        for (StopReason reason : StopReason.values()) {
+            assertThat(ready().sent("unknown")
+                            .with(it -> it.stopReason = reason)
+                            .status())
+                    .isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
+        }
+        assertThat(inReview(ReviewReason.CAPTURED_LESS).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
+        assertThat(inReview(ReviewReason.CAPTURED_LESS).sent("unknown").status())
+                .isEqualTo(MoneyStatus.IN_REVIEW_UNKNOWN);
+    }
+
+    @Test
+    void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
+        String warning = "never end it as failed";
+
+        assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
+        assertThat(inReview(ReviewReason.CAPTURED_LESS)
+                        .sent("unknown")
+                        .summary()
+                        .nextStep())
+                .contains(warning);
+    }
+
+    @Test
+    void the_customer_hears_the_amount_that_the_provider_has_paid() {
+        RefundSummary summary = inReview(ReviewReason.AMOUNT_MISMATCH)
+                .answered("mismatch", 1501)
+                .summary();
+
+        assertThat(summary.status()).isEqualTo(MoneyStatus.REPORTED_PAID);
+        assertThat(summary.where()).contains("€15.01");
+    }
+
+    @Test
+    void a_booking_that_is_in_doubt_is_not_called_refunded() {
+        assertThat(new SampleRefund(RefundState.SUCCEEDED)
+                        .withCase(CaseReason.NOT_PAID_AFTER_ALL)
+                        .status())
+                .isEqualTo(MoneyStatus.IN_REVIEW_UNKNOWN);
+    }
+
+    @Test
+    void after_a_lost_dispute_no_payment_is_invited() {
+        SampleRefund lost = failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500);
+        SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
+
+        assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
+        assertThat(lost.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.probably");
+        assertThat(partly.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.possibly");
+        assertThat(lost.summary().nextStep())
+                .isEqualTo(partly.summary().nextStep())
+                .contains("Pay nothing more");
+    }
+
+    @Test
+    void after_a_restore_of_the_database_nobody_is_told_that_it_is_unpaid() {
+        assertThat(ready().summary().where()).contains("not been paid");
+        assertThat(ready().with(it -> it.mayHaveLostSend = true).status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
+    }
+
+    @Test
+    void expected_time_of_a_queued_refund_is_called_an_estimate() {
+        var place = new QueuePosition(3_000, SampleRefund.NOW.plusSeconds(120));
+
+        assertThat(ready().with(it -> it.place = place).summary().when())
+                .contains("around 1 Jan 1970, 00:02", "an estimate");
+    }
+
+    @Test
+    void no_send_is_promised_while_the_batch_is_stopped() {
+        assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
+                .isEqualTo(MoneyStatus.PAUSED);
+        assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
+                .isEqualTo(MoneyStatus.CANCELLING);
+    }
+
+    @Test
+    void a_line_of_a_settlement_file_is_a_warning_but_not_what_the_provider_said() {
+        RefundViewModel view = inReview(ReviewReason.AMOUNT_MISMATCH)
+                .observed("send", "mismatch", null, 1501)
+                .observed("event", "mismatch", null, 7)
+                .observed("settlement", "mismatch", null, 9)
+                .view();
+
+        assertThat(view.providerReport().amountMinor()).isEqualTo(1501);
+        assertThat(view.differingLine().amountMinor()).isEqualTo(9);
+    }
+
+    @Test
+    void while_the_provider_waits_for_bank_details_the_customer_is_told_so_with_the_date() {
+        String until = new BankDetailsWait(Instant.parse("2027-02-06T04:26:40Z")).reason();
+        SampleRefund refund = ready().observed("reconcile", "pending", until, 1500);
+
+        assertThat(refund.summary().when()).endsWith("Please answer by 6 Feb 2027, 04:26.");
+        assertThat(refund.observed("event", "pending", "pending", 1500)
+                        .summary()
+                        .where())
+                .as("a late webhook")
+                .contains("bank details");
+        assertThat(refund.observed("reconcile", "pending", "processing", 1500).status())
+                .isEqualTo(MoneyStatus.PENDING);
+        assertThat(refund.observed("reconcile", "pending", new BankDetailsWait(null).reason(), 1500)
+                        .summary()
+                        .when())
+                .endsWith("the refund fails.");
+    }
+
+    @Test
+    void a_refund_that_waits_for_the_capture_says_so() {
+        assertThat(ready().with(it -> it.stopReason = StopReason.NOT_CAPTURED)
+                        .summary()
+                        .when())
+                .contains("once the payment is collected");
+    }
+
+    @Test
+    void a_refund_that_waits_for_its_turn_says_so() {
+        assertThat(held(HoldReason.TURN).summary().where())
+                .contains("Another refund of the same payment must finish first");
+    }
+
+    @Test
+    void without_an_unclear_look_up_a_booking_still_needs_no_id_from_the_operator() {
+        RefundViewModel view = unclear()
+                .called("send", "unknown", 500L)
+                .called("reconcile", "not_found", 500L)
+                .view();
+
+        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.unchanged");
+        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
+        assertThat(DecisionForm.prefilledFor(view).amount()).isEqualTo("15");
+    }
+
+    @Test
+    void a_total_with_a_pending_refund_suggests_no_booking() {
+        RefundViewModel view = unclear()
+                .called("send", "pending", 0L)
+                .called("reconcile", "pending", 1500L)
+                .view();
+
+        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.pending");
+        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEmpty();
+    }
+
+    @Test
+    void a_send_that_did_not_get_through_has_no_reads_to_compare() {
+        assertThat(unclear().called("send", "not_sent", 0L).view().totalsAroundSend())
+                .isNull();
+    }
+
+    private static SampleRefund ready() {
+        return new SampleRefund(RefundState.READY);
+    }
+
+    private static SampleRefund unclear() {
+        return inReview(ReviewReason.DIFFERENCE_UNCLEAR);
+    }
+
+    @Test
+    void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
+        SampleRefund refused = failed("payment_disputed").with(it -> it.isDisputed = true);
+
+        assertThat(refused.summary().when()).contains("will not be sent").doesNotContain("take up");
+    }
+}

@@ -1,0 +1,217 @@
+package dev.refundfence.app.desk.refund;
+
+import static dev.refundfence.app.desk.refund.SampleRefund.failed;
+import static dev.refundfence.app.desk.refund.SampleRefund.held;
+import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.Language;
+import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.CaseReason;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.TransitionCause;
+import dev.refundfence.provider.BankDetailsWait;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.RefundState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.support.StaticApplicationContext;
+import org.springframework.web.util.HtmlUtils;
+import org.thymeleaf.context.Context;
+import org.thymeleaf.context.IExpressionContext;
+import org.thymeleaf.linkbuilder.StandardLinkBuilder;
+import org.thymeleaf.spring6.SpringTemplateEngine;
+import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
+import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
+
+/**
+ * Renders a refund's page for every state, hold, stop reason, review reason and case, in each language. With {@code -Drefunds.page-texts=FOLDER}
+ * it also saves the pages' texts there, for proofreading.
+ */
+class RefundPageTest {
+
+    private static final Map<String, SampleRefund> REFUNDS = refunds();
+    private static final SpringTemplateEngine ENGINE = engine();
+
+    @AfterEach
+    void forgetLanguage() {
+        LocaleContextHolder.resetLocaleContext();
+    }
+
+    @Test
+    void the_samples_reach_every_status() {
+        assertThat(REFUNDS.values().stream().map(SampleRefund::status)).contains(MoneyStatus.values());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void every_page_answers_the_customer_and_shows_no_raw_code(Language language) throws IOException {
+        LocaleContextHolder.setLocale(language.locale());
+        StringBuilder texts = new StringBuilder();
+        REFUNDS.forEach((name, refund) -> {
+            RefundSummary summary = refund.summary();
+            String text = text(refund, language);
+            texts.append("== ").append(name).append('\n').append(text).append("\n\n");
+
+            assertThat(text)
+                    .as(name)
+                    .contains(summary.where(), summary.when(), summary.nextStep())
+                    .doesNotContain("??", "{", "null")
+                    .doesNotContainPattern("[a-z]_[a-z]");
+            assertThat(summary.where()).as(name).contains("€15.0");
+        });
+        String folder = System.getProperty("refunds.page-texts");
+        if (folder != null) {
+            Files.writeString(Path.of(folder, "refund-pages-" + language.tag() + ".txt"), texts);
+        }
+    }
+
+    /** A reason that says so would contradict the status whenever an earlier send has got no reply. */
+    @Test
+    void only_the_status_says_whether_the_refund_was_sent_or_paid() {
+        REFUNDS.values().stream()
+                .map(refund -> refund.view().cause())
+                .filter(cause -> cause != null)
+                .forEach(cause -> assertThat(Messages.message("about." + cause))
+                        .doesNotContainPattern("(?i)we sent|not been (sent|paid)|not received|refund was paid"));
+    }
+
+    private static Map<String, SampleRefund> refunds() {
+        Map<String, SampleRefund> all = new LinkedHashMap<>();
+        for (RefundState state : RefundState.values()) {
+            if (state != RefundState.MANUAL_REVIEW) {
+                all.put(state.word(), new SampleRefund(state));
+            }
+        }
+        for (HoldReason hold : HoldReason.values()) {
+            all.put("held " + hold, held(hold));
+        }
+        for (StopReason reason : StopReason.values()) {
+            all.put("stopped " + reason, ready().with(it -> it.stopReason = reason));
+        }
+        for (ReviewReason reason : ReviewReason.values()) {
+            all.put("review " + reason, typical(reason));
+        }
+        for (CaseReason reason : CaseReason.values()) {
+            all.put("case " + reason, typical(reason).withCase(reason));
+        }
+        all.put("paid", paid());
+        all.put("pending", ready().answered("pending", 1500));
+        all.put("lost reply", ready().sent("unknown"));
+        all.put("lost reply, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
+        all.put(
+                "lost reply, then stopped for a review",
+                inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
+        all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
+        all.put(
+                "queued for funds",
+                ready().answered("pending", 1500).with(it -> it.inboxReason = WorkList.LOW_BALANCE));
+        all.put("provider paused", ready().with(it -> it.isPaused = true));
+        all.put("batch cancelled", ready().with(it -> it.batchState = BatchState.CANCELLED));
+        all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
+        all.put("transferred", failed("paid_another_way"));
+        all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));
+        all.put("unknown failure code", failed("a_raw_code"));
+        all.put("charged back", failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500));
+        all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
+        return all;
+    }
+
+    private static SampleRefund typical(ReviewReason reason) {
+        SampleRefund refund = inReview(reason);
+        return switch (reason) {
+            case PENDING_TOO_LONG -> refund.answered("pending", 1500);
+            case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
+            case OUTCOME_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP -> refund.sent("unknown");
+            case DECLINED_AFTER_UNKNOWN -> refund.sent("unknown").sent("declined");
+            case DIFFERENCE_UNCLEAR -> refund.called("send", "unknown", 0L).called("reconcile", "ambiguous", 1500L);
+            case INSUFFICIENT_BALANCE, REFUSED_FOR_NOW, REFUSAL_UNCLEAR ->
+                refund.sent("declined").observed("send", "declined", "E42", 1500);
+            case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
+            case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
+            case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
+            default -> refund;
+        };
+    }
+
+    private static SampleRefund typical(CaseReason reason) {
+        return switch (reason) {
+            case SUCCEEDED_AFTER_FAILED -> failed("a_raw_code").answered("succeeded", 1500);
+            case TRANSFER_UNAPPROVED -> failed("a_raw_code").withUnconfirmed(OutflowKind.TRANSFER);
+            case HINT_UNPROVEN -> failed("a_raw_code").withUnconfirmed(OutflowKind.REFUND);
+            case NOT_PAID_AFTER_ALL -> new SampleRefund(RefundState.SUCCEEDED);
+            case PAID_TWICE, BOOKING_DIFFERS, EXCEEDS_CAPTURED, PAYMENT_UNREAD -> paid();
+        };
+    }
+
+    private static SampleRefund ready() {
+        return new SampleRefund(RefundState.READY);
+    }
+
+    private static SampleRefund paid() {
+        return new SampleRefund(RefundState.SUCCEEDED)
+                .answered("succeeded", 1500)
+                .after(TransitionCause.COMPLETED, "re1");
+    }
+
+    /** The page's visible text, one block on each line. Technical details are folded away. */
+    private static String text(SampleRefund refund, Language language) {
+        var beans = new StaticApplicationContext();
+        beans.getBeanFactory().registerSingleton("labels", new Labels());
+        beans.refresh();
+        var context = new Context(language.locale());
+        context.setVariable(
+                ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
+                new ThymeleafEvaluationContext(beans, null));
+        context.setVariables(Map.of(
+                "view",
+                refund.view(),
+                "summary",
+                refund.summary(),
+                "changes",
+                List.of(),
+                CurrentUser.ATTRIBUTE,
+                SampleRefund.USER));
+        String html = ENGINE.process("refund", Set.of("main"), context)
+                .replaceAll("(?s)<details.*?</details>", "")
+                .replaceAll("\\s+", " ")
+                .replaceAll("</(h1|h2|p|dd|tr|li)>", "\n");
+        return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " "))
+                .replaceAll(" +", " ")
+                .replaceAll(" ?\n[ \n]*", "\n");
+    }
+
+    private static SpringTemplateEngine engine() {
+        var templates = new ClassLoaderTemplateResolver();
+        templates.setPrefix("desk/templates/");
+        templates.setSuffix(".html");
+        templates.setCharacterEncoding("UTF-8");
+        var engine = new SpringTemplateEngine();
+        engine.setTemplateResolver(templates);
+        engine.setMessageSource(Messages.SOURCE);
+        engine.setLinkBuilder(new StandardLinkBuilder() {
+            @Override
+            protected String computeContextPath(
+                    IExpressionContext context, String base, Map<String, Object> parameters) {
+                return "";
+            }
+        });
+        return engine;
+    }
+}

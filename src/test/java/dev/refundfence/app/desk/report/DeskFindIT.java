@@ -1,0 +1,251 @@
+package dev.refundfence.app.desk.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.MediaType;
+import org.springframework.web.client.RestClient;
+
+/** Find, a payment and the audit log, in a real browser whose zone is Taipei's. */
+@EndToEndTest
+@Tag("slow")
+class DeskFindIT {
+
+    private static final String CALLER = "boutique";
+    private static final String SCRIPT = "<img src=x onerror=alert(1)>";
+    private static final String ARN = "74012345678901234567890";
+    private static final ZoneId TAIPEI = ZoneId.of("Asia/Taipei");
+
+    private static Stack stack;
+    private static Shop shop;
+    private static HikariDataSource pool;
+    private static Transactions owner;
+    private static DeskBrowser viewer;
+
+    @BeforeAll
+    static void refund() {
+        DeskBrowser.assumeInstalled();
+        stack = SharedStack.STACK;
+        shop = Shop.at(stack, CALLER);
+        SchemaAccess access = stack.applicationSchema();
+        pool = Databases.pool(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()), "owner", 1);
+        owner = new Transactions(pool);
+        List<NewRefund> requests = List.of(
+                refundRequest(7730, 990, "EUR", "order cancelled"),
+                refundRequest(7731, 4_237, "EUR", "missing part"),
+                refundRequest(7732, 129_900, "EUR", "returned unopened"),
+                refundRequest(7733, 12_800, "JPY", "late delivery"),
+                refundRequest(7734, 8_650, "USD", "wrong size"),
+                refundRequest(7735, 2_400, "EUR", SCRIPT));
+        for (NewRefund request : requests) {
+            shop.capture(
+                    request.paymentId(),
+                    2 * request.amount().minor(),
+                    request.amount().currency());
+            shop.refunds().request(request);
+        }
+        requests.forEach(request -> shop.awaitState(request.key(), "succeeded"));
+        reportReference("return-7731", ARN);
+        reportReference("return-7735", SCRIPT);
+        viewer = DeskBrowser.at(stack.applicationUrl()).logIn(SharedStack.VIEWER);
+    }
+
+    @AfterAll
+    static void close() {
+        if (viewer != null) {
+            viewer.close();
+            shop.close();
+            pool.close();
+        }
+    }
+
+    private static NewRefund refundRequest(int number, long minor, String currency, String reason) {
+        return new NewRefund("return-" + number, "order-" + number, new Money(minor, currency), reason, Map.of());
+    }
+
+    private static void reportReference(String key, String reference) {
+        owner.write(sql -> sql.execute(
+                "UPDATE provider_observations o JOIN refund_jobs j ON j.id = o.job_id SET o.bank_reference = ?"
+                        + " WHERE j.caller = ? AND j.operation_key = ?",
+                reference,
+                CALLER,
+                key));
+    }
+
+    private static void bookedAt(int number, LocalDate day, long seconds) {
+        var time = day.atStartOfDay(TAIPEI)
+                .plusSeconds(seconds)
+                .withZoneSameInstant(ZoneId.of("UTC"))
+                .toLocalDateTime();
+        owner.write(sql -> sql.execute(
+                "UPDATE outflows b JOIN refund_jobs j ON j.id = b.job_id SET b.booked_at = ?, j.closed_at = ?"
+                        + " WHERE j.caller = ? AND j.operation_key = ?",
+                time,
+                time,
+                CALLER,
+                "return-" + number));
+    }
+
+    @Test
+    void what_was_given_back_yesterday_is_one_click_and_its_export_has_the_same_refunds() throws IOException {
+        LocalDate before = LocalDate.now(TAIPEI).minusDays(1);
+        String address = viewer.open("/desk/find").page.getByText("Yesterday").getAttribute("href");
+        LocalDate day = LocalDate.parse(address.replaceAll(".*from=([^&]*).*", "$1"));
+        assertThat(day).isBetween(before, LocalDate.now(TAIPEI).minusDays(1));
+        Map.of(7735, -1, 7730, 0, 7731, 36_420, 7732, 47_700, 7733, 60_060, 7734, 86_399)
+                .forEach((number, seconds) -> bookedAt(number, day, seconds));
+
+        viewer.follow("Yesterday").assertAccessible().picture("find");
+
+        // Other tests share the application, and soon after midnight their refunds are yesterday's too.
+        viewer.open(address + "&caller=" + CALLER);
+
+        assertThat(viewer.text())
+                .contains(
+                        "in EUR €1,351.27 3 refunds",
+                        "in JPY JP¥12,800 1 refund",
+                        "in USD US$86.50 1 refund",
+                        ", 23:59 order-7734")
+                .doesNotContain("return-7735");
+        owner.write(sql -> sql.execute(
+                "UPDATE refund_jobs SET reason = ? WHERE caller = ? AND operation_key = 'return-7730'",
+                "=cmd|' /C calc'!A0",
+                CALLER));
+        List<String> file = viewer.download("Export CSV");
+        assertThat(file).hasSize(6);
+        assertThat(file.getLast())
+                .startsWith("boutique,return-7730,order-7730,succeeded,9.90,EUR,9.90,EUR,")
+                .contains(day + "T00:00:00+08:00")
+                .endsWith(",'=cmd|' /C calc'!A0");
+        assertThat(viewer.open("/desk/audit?who=viewer&action=export").text())
+                .contains("refunds?", "when=given_back", "from=" + day);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("desk")
+    void one_field_finds_a_refund_without_javascript_and_filters_narrow_it() {
+        try (DeskBrowser ann = DeskBrowser.withoutJavaScript(stack.applicationUrl())) {
+            ann.open("/desk/find?q=7401+2345+6789+0123+4567+890").enter(SharedStack.VIEWER);
+            assertThat(ann.text()).contains("return-7731", ARN).doesNotContain("return-7732");
+
+            assertThat(ann.type("Search for", "order 7733").press("Search").text())
+                    .contains("Payment order-7733", "return-7733");
+            assertThat(ann.open("/desk/find?q=7733&sums=all").text()).contains("in JPY JP¥12,800");
+            assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
+                    .contains("return-7732");
+            ann.tabTo(ann.page.getByText("Filters and days"));
+            ann.page.keyboard().press("Enter");
+            assertThat(ann.select("State", "Failed").press("Search").text()).contains("No refund matches");
+            assertThat(ann.page.url()).contains("state=failed");
+            assertThat(ann.follow("without the filters").text()).contains("return-7732");
+        }
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("desk")
+    void payment_shows_where_its_money_went_and_scripts_stay_text() {
+        var elsewhere = new ReportedRefund(
+                SCRIPT,
+                List.of("wallet-order-7735/order-7735"),
+                new Money(500, "EUR"),
+                ReportedRefund.Status.SUCCEEDED);
+        new EvidenceInbox(owner)
+                .store(
+                        Reports.webhooks("ledger", "default", true),
+                        new ProviderEvent(
+                                "evt-7735",
+                                new ProviderEvent.RefundRef(null, SCRIPT),
+                                send -> elsewhere.outcome(),
+                                new Reply("succeeded", elsewhere.amount(), "{}"),
+                                elsewhere));
+        dispute("dp_1", Dispute.Status.LOST, 300);
+        dispute(SCRIPT, Dispute.Status.OPEN, 1_000);
+
+        viewer.open("/desk/find")
+                .type("Search for", "wallet-order-7735/order-7735")
+                .press("Search");
+        assertThat(viewer.text()).contains("€48.00 was paid, €16.00 could still be refunded", SCRIPT);
+        viewer.follow("order-7735").assertAccessible();
+
+        assertThat(viewer.text())
+                .contains(
+                        "disputes €10.00 of this payment",
+                        "Captured €48.00 Given back €24.00 On its way €0.00"
+                                + " Given back by others €5.00 Lost in disputes €3.00 Left €16.00")
+                .containsPattern("(.*" + Pattern.quote(SCRIPT) + "){3}");
+        assertThat(viewer.open("/desk/find?q=%22%3E%3Cimg+src%3Dx%3E&caller=%3Cimg+src%3Dx%3E")
+                        .page
+                        .locator("main img")
+                        .count())
+                .isZero();
+        assertThat(viewer.open("/desk/payment?caller=web-shop&id=order-7735").text())
+                .contains("no such payment");
+    }
+
+    private static void dispute(String id, Dispute.Status status, long minor) {
+        new EvidenceInbox(owner)
+                .store(
+                        Reports.webhooks("ledger", "default", false),
+                        new Dispute(
+                                id, List.of("wallet-order-7735/order-7735"), status, new Money(minor, "EUR"), null));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("desk")
+    void what_an_operator_did_over_the_api_is_listed_filtered_and_exported() throws IOException {
+        var operator = stack.operators().first();
+        RestClient.create(stack.applicationUrl())
+                .post()
+                .uri("/operator/v1/refunds/boutique/return-7733/restart-workflow")
+                .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
+                .contentType(MediaType.APPLICATION_JSON)
+                .body(Map.of("reason", "@" + SCRIPT))
+                .retrieve()
+                .toBodilessEntity();
+
+        viewer.open("/desk").follow("Audit log").assertAccessible();
+        assertThat(viewer.text()).contains("viewer Logged in");
+        viewer.type("Operation key", "return-7733")
+                .select("Action", "Restarted a workflow")
+                .press("Filter");
+
+        assertThat(viewer.text()).contains(operator.name() + " Restarted a workflow return-7733 JP¥12,800 @" + SCRIPT);
+        assertThat(viewer.download("Export CSV"))
+                .hasSize(2)
+                .last()
+                .asString()
+                .endsWith("+08:00," + operator.name() + ",restart_workflow,,boutique,return-7733,12800,JPY,'@" + SCRIPT
+                        + ",,");
+    }
+}

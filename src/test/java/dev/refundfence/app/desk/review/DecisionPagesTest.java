@@ -1,0 +1,217 @@
+package dev.refundfence.app.desk.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentHint;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the pages about decisions say and offer. Each refund is of €15.00, from a payment of €100.00. */
+class DecisionPagesTest {
+
+    private static final String DECIDE = "/desk/decide";
+    private static final String CORRECT = "/desk/payment/decide";
+    private static final String APPROVE = "/desk/approve";
+    private static final String APPLIED = "approved and applied";
+    private static final String TRANSFER = "Record a payment by another way";
+
+    private final DeskFixture desk = DeskFixture.shared();
+    private final StoreFixture store = desk.store;
+    private final DeskClient ann = desk.as("ann");
+    private final DeskClient bob = desk.as("bob");
+
+    @Test
+    void while_a_payment_is_disputed_its_returned_refund_says_so_and_offers_no_other_way_to_pay() {
+        long refund = store.returned(store.closedAsSucceeded().jobId());
+        store.rows.sendsWereBegun(refund, "2 HOUR");
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("You do not have it", TRANSFER);
+
+        desk.dispute(refund, Dispute.Status.OPEN);
+
+        assertThat(ann.open(desk.page("refund", refund)).text())
+                .contains("The payment is disputed, so the customer may have the money", "Ask for a new refund")
+                .doesNotContain("do not have it", "may be closed", TRANSFER);
+        Page form = ann.open(desk.page("decide", refund));
+        assertThat(form.offered()).isEmpty();
+        assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");
+
+        desk.dispute(refund, Dispute.Status.WON);
+        assertThat(ann.open(desk.page("decide", refund)).offered()).containsExactly("paid_another_way");
+    }
+
+    @Test
+    void when_the_provider_says_that_the_payment_is_refunded_the_customer_probably_has_the_money() {
+        long refund = desk.failed();
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("was not paid, because", TRANSFER);
+
+        new EvidenceInbox(store.transactions)
+                .store(
+                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true),
+                        new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
+
+        assertThat(ann.open(desk.page("refund", refund)).text())
+                .contains("The customer probably has the money", "Not confirmed, but counts")
+                .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
+        assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
+    }
+
+    @Test
+    void two_people_say_which_other_money_has_paid_a_refund() {
+        long refund = desk.failed();
+        desk.dispute(refund, Dispute.Status.LOST);
+        Page form = ann.open(desk.page("decide", refund));
+        assertThat(form.offered()).containsExactly("already_paid", "both_owed");
+        assertThat(form.decide(DECIDE, "already_paid").text()).contains("Nothing was saved. Choose from the list");
+
+        form.decide(DECIDE, "already_paid", "already_paid", option(form, "Lost dispute"));
+
+        Page proposal = bob.open(desk.page("refund", refund));
+        assertThat(proposal.text()).contains("It names €15.00 · Lost dispute dp-" + refund, "probably has the money");
+        assertThat(proposal.send(APPROVE).text()).contains(APPLIED, "other money from the same payment has paid it");
+    }
+
+    @Test
+    void an_outdated_proposal_says_so_and_can_only_be_rejected() {
+        long refund = desk.failed();
+        ann.open(desk.page("decide", refund)).decide(DECIDE, "paid_another_way");
+        assertThat(bob.open(desk.page("refund", refund)).text()).contains("Approve: close €15.00");
+
+        desk.dispute(refund, Dispute.Status.OPEN);
+
+        Page page = bob.open(desk.page("refund", refund));
+        assertThat(page.text())
+                .contains("This decision is out of date", "is disputed")
+                .doesNotContain("Approve:");
+        assertThat(page.send("/desk/reject", "rejection", "disputed").text())
+                .contains("The decision is rejected", "which was rejected", "Clear it up on the payment’s page")
+                .doesNotContain("ann proposes");
+    }
+
+    @Test
+    void after_a_later_refund_the_form_names_it_keeps_the_text_and_forgets_the_choice() {
+        long refund = desk.failed();
+        Page form = ann.open(desk.page("decide", refund));
+        long later = store.accepted(desk.payment(refund));
+
+        Page again = form.decide(DECIDE, "paid_another_way");
+
+        assertThat(again.text())
+                .contains(
+                        "What changed",
+                        "perhaps for the same debt: "
+                                + desk.key(later).operationKey().value());
+        assertThat(again.offered()).containsExactly("both_owed");
+        assertThat(again.all("name=\"evidence\"[^>]* value=\"([^\"]*)")).containsExactly("ticket 7");
+    }
+
+    @Test
+    void a_refund_that_was_paid_after_it_failed_is_booked() {
+        long refund = desk.failed();
+        desk.paid(refund, "late-" + refund);
+        assertThat(ann.open(desk.page("refund", refund)).text())
+                .contains("Paid although recorded as failed", "Money for this refund", "late-" + refund);
+
+        ann.open(desk.page("decide", refund))
+                .decide(DECIDE, "confirm_succeeded", "providerRefundId", "late-" + refund, "amount", "15");
+
+        assertThat(bob.open(desk.page("refund", refund)).text()).contains("€15.00 was refunded");
+    }
+
+    @Test
+    void a_transfer_beyond_the_payment_is_recorded_and_its_difference_accepted_on_the_payments_page() {
+        long refund = store.closedAsSucceeded().jobId();
+        String page = desk.paymentPage(refund);
+        String entry = "payment " + desk.payment(refund);
+        assertThat(desk.as("vera").open(page).offered()).isEmpty();
+        assertThat(ann.open(page)
+                        .decide(CORRECT, "record_transfer", "amount", "9,000")
+                        .text())
+                .contains("Nothing was saved. The amount must be");
+
+        assertThat(ann.open(page)
+                        .decide(CORRECT, "record_transfer", "amount", "90")
+                        .text())
+                .contains("Payment by another way is not approved: €90.00")
+                .doesNotContain("Approve:");
+        assertThat(ann.open("/desk").text()).contains(entry + " · shop · Ledger · yours");
+        assertThat(bob.open("/desk").all("href=\"([^\"]+)")).contains(page);
+        assertThat(bob.open("/desk/many?cause=proposed").text()).containsPattern(entry + " .*Open it to approve it");
+        Page difference = bob.open(page).send(APPROVE);
+        assertThat(difference.text()).contains(APPLIED, "More was given back than paid: €5.00");
+
+        difference.decide(CORRECT, "accept_difference", "accept_difference", option(difference, "More was given"));
+        assertThat(ann.open(page).send(APPROVE).text()).contains(APPLIED, "€5.00 Accepted");
+        assertThat(ann.open("/desk").text()).doesNotContain(entry + " ");
+    }
+
+    @Test
+    void two_people_close_a_dispute_as_lost() {
+        long refund = desk.failed();
+        desk.dispute(refund, Dispute.Status.OPEN);
+        String page = desk.paymentPage(refund);
+
+        String id = "dp-" + refund;
+        ann.open(page).decide(CORRECT, "close_dispute", "close_dispute", id, "lost", "15");
+
+        assertThat(bob.open(page).text()).contains("Close the dispute with a loss of €15.00", "It names " + id);
+        assertThat(bob.open(page).send(APPROVE).text()).contains(APPLIED, "Lost in disputes €15.00", "closed by us");
+    }
+
+    @Test
+    void the_approver_is_warned_that_the_shops_loss_may_be_the_providers() {
+        long refund = desk.failed();
+        desk.store.disputes.reportLoss(StoreFixture.SHOP, desk.payment(refund), "cb", 1_500L, false);
+        desk.dispute(refund, Dispute.Status.LOST);
+        String page = desk.paymentPage(refund);
+
+        ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
+
+        assertThat(bob.open(page).text()).contains("Only the caller has reported this loss");
+    }
+
+    @Test
+    void two_people_dismiss_an_outflow_and_confirm_it_again() {
+        long refund = desk.failed();
+        desk.dispute(refund, Dispute.Status.LOST);
+        String page = desk.paymentPage(refund);
+        String dispute = option(ann.open(page), "Lost dispute");
+
+        ann.open(page).decide(CORRECT, "dismiss_outflow", "dismiss_outflow", dispute);
+        assertThat(bob.open(page).text()).contains("last answer does not agree");
+        assertThat(bob.open(page).send(APPROVE).text()).contains("Does not count", "Left €100.00");
+
+        ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", dispute);
+        assertThat(bob.open(page).send(APPROVE).text()).contains("Lost in disputes €15.00 Left €85.00");
+    }
+
+    @Test
+    void many_are_offered_only_what_may_be_decided_together_and_a_second_person_approves() {
+        long refund = store.inReview().jobId();
+        String key = desk.key(refund).operationKey().value();
+        Page list = ann.open("/desk/many?cause=outcome_unknown");
+        assertThat(list.offered()).containsExactly("look_up_again", "send_again", "confirm_nothing_moved");
+
+        String row = list.all("value=\"(shop/" + key + "/[^\"]+)").getFirst();
+        assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
+                        .text())
+                .contains("1 of 1 saved", "Waits for a second person");
+
+        Page proposals = bob.open("/desk/many?cause=proposed");
+        String proposal = proposals
+                .all("value=\"(" + store.standing(refund).proposal() + "/[^\"]+)")
+                .getFirst();
+        assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
+                .contains(key + " Applied. Failed");
+    }
+
+    private static String option(Page page, String text) {
+        return page.all("<option value=\"(\\d+)\"[^>]*>[^<]*" + text).getFirst();
+    }
+}

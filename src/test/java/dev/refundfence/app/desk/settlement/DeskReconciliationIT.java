@@ -1,0 +1,132 @@
+package dev.refundfence.app.desk.settlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An accountant closes the day in the browser. */
+@EndToEndTest
+@Tag("slow")
+class DeskReconciliationIT {
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "desk-shop";
+    private static final String HEADER =
+            "balance_transaction_id,currency,gross,reporting_category,source_id,payment_intent_id\n";
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void browser() {
+        DeskBrowser.assumeInstalled();
+    }
+
+    @Test
+    void differences_are_shown_by_name_and_worked_off_and_the_statement_is_downloaded() throws IOException {
+        String report = HEADER
+                + line(refund("closing1"), "-15.00")
+                + line(refund("closing2"), "-51.00")
+                + line("re_9Zk4", "-20.00");
+        try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
+            ann.logIn(STACK.operators().first()).follow("Reconciliation");
+
+            upload(ann, report).assertAccessible().picture("closing");
+
+            assertThat(ann.text())
+                    .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
+                    .contains(
+                            "€51.00 €15.00 Refunded",
+                            "In the file, not in our records 1 open",
+                            "re_9Zk4 of payment pi_unknown · line 4");
+            ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
+            assertThat(ann.text()).contains("Tick the differences");
+            ann.toggle("closing2").toggle("re_9Zk4").press("Explain the ticked ones");
+            assertThat(ann.text())
+                    .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
+            assertThat(ann.download("Download the statement")).contains("Nothing is open.");
+            assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
+            assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2")
+                            .text())
+                    .contains("A settlement file has €51.00 for this refund");
+            assertThat(ann.follow("Audit log").text()).contains("payout.csv", "ticket 4711");
+        }
+    }
+
+    @Test
+    void without_javascript_a_wrong_file_is_refused_by_line_and_a_doubted_one_is_taken_on_request() throws IOException {
+        String strangers = HEADER
+                + IntStream.range(0, 20)
+                        .mapToObj(i -> line("re_<img/src=x>" + i, "-1.00"))
+                        .collect(Collectors.joining());
+        try (var ann = DeskBrowser.withoutJavaScript(STACK.applicationUrl());
+                var vera = DeskBrowser.withoutJavaScript(STACK.applicationUrl())) {
+            ann.logIn(STACK.operators().first()).open("/desk/reconciliation");
+
+            assertThat(upload(ann, HEADER + line("re_excel", "\"-15,00\"")).text())
+                    .contains("Nothing was stored, because 1 of 1 lines are wrong.", "Line 2: gross is '-15,00'")
+                    .doesNotContain("take it anyway");
+            assertThat(upload(ann, HEADER + line("re_lines", "\"a\n\nb\"")).text())
+                    .contains("1 of 1 lines are wrong");
+            assertThat(upload(ann, strangers).text()).contains("seems to be of another account");
+            assertThat(upload(ann.toggle("take it anyway"), strangers).text())
+                    .contains("20 differences are open.")
+                    .doesNotContain("re_<img/src=x>19");
+            assertThat(ann.follow("More of “In the file").text()).contains("re_<img/src=x>19");
+
+            String page = ann.page.url().substring(STACK.applicationUrl().length());
+            assertThat(vera.logIn(SharedStack.VIEWER).open(page).text())
+                    .contains("re_<img/src=x>19")
+                    .doesNotContain("Explain the ticked ones");
+        }
+    }
+
+    private DeskBrowser upload(DeskBrowser desk, String report) throws IOException {
+        desk.select("Provider", "stripe")
+                .page
+                .getByLabel("Settlement file")
+                .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
+        desk.press("Compare with our records");
+        while (desk.text().contains("This goes on if you leave the page")) {
+            desk.follow("Look again");
+        }
+        return desk;
+    }
+
+    /** Returns Stripe's id of a booked refund of 15.00 EUR. */
+    private static String refund(String key) {
+        try (Shop shop = Shop.at(STACK, CALLER)) {
+            STRIPE.capture("pi_" + key, 1500, "eur");
+            shop.register(
+                    "pay-" + key,
+                    new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key),
+                    new Money(1500, "EUR"));
+            shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(1500, "EUR")));
+            shop.awaitState(key, "succeeded");
+            return shop.refunds().status(key).orElseThrow().providerRefundId();
+        }
+    }
+
+    private static String line(String id, String gross) {
+        return "txn_" + id + ",eur," + gross + ",refund," + id + ",pi_unknown\n";
+    }
+}

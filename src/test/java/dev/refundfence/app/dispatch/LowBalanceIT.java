@@ -1,0 +1,165 @@
+package dev.refundfence.app.dispatch;
+
+import static dev.refundfence.app.support.RefusalScene.CALLER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** At every provider a low balance makes refunds wait, operators see how much is missing, and one action sends them all, each once. */
+@EndToEndTest
+@Tag("slow")
+class LowBalanceIT {
+
+    private static final String WAITS = "manual_review insufficient_balance";
+    private static final String FOR_SUPPORT = "once we have funded our account at the payment provider";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
+
+    private static DeskClient desk;
+
+    @BeforeAll
+    static void logIn() {
+        desk = RefusalScene.desk();
+    }
+
+    @Test
+    void the_rest_of_a_mass_refund_at_adyen_waits_and_one_action_sends_it() throws InterruptedException {
+        List<RefusalScene> tickets = IntStream.rangeClosed(1, 8)
+                .mapToObj(number -> RefusalScene.at(SHOP, "adyen", "ticket-" + number, 4_500))
+                .toList();
+        List<RefusalScene> rest = tickets.subList(3, 8);
+        rest.forEach(ticket -> ticket.fake().simulateLowBalance(ticket.id()));
+        tickets.forEach(RefusalScene::ask);
+        for (RefusalScene ticket : tickets) {
+            ticket.deliverEvent(1);
+        }
+
+        assertThat(rest).extracting(RefusalScene::awaitDecision).containsOnly(WAITS);
+        assertThat(desk.open("/desk").text()).contains("Our balance at Adyen is too low", "5 refunds wait for €225.00");
+        assertThat(OPERATORS.get("/low-balances").body().required("items"))
+                .extracting(low -> Stream.of("provider", "currency", "refunds", "missing_minor")
+                        .map(field -> low.required(field).asString())
+                        .toList())
+                .contains(List.of("adyen", "EUR", "5", "22500"));
+
+        // Longer than Adyen keeps a key, and than a refund may be pending.
+        rest.forEach(ticket -> ticket.age("8 DAY"));
+        rest.forEach(ticket -> ticket.fake().topUp(ticket.id()));
+        assertThat(desk.open("/desk/providers")
+                        .send("/desk/providers/topped-up", "provider", "adyen", "reason", "transfer 7")
+                        .text())
+                .contains("The refunds that wait at Adyen are being sent");
+
+        for (RefusalScene ticket : rest) {
+            // Adyen repeats its refusal of the first refund while the second is under way.
+            SHOP.await("a second refund", ticket.name(), () -> ticket.events().size() == 2);
+            ticket.deliver(ticket.events().getFirst().replaceFirst("\"eventDate\":\"2", "\"eventDate\":\"3"));
+            ticket.deliverEvent(2);
+        }
+        for (RefusalScene ticket : tickets) {
+            SHOP.awaitState(ticket.name(), "succeeded");
+            assertThat(ticket.moved()).containsExactly(4_500L);
+        }
+        assertThat(SHOP.events("ticket-8"))
+                .containsExactly("refund.accepted", "refund.manual_review", "refund.succeeded");
+        assertThat(desk.open("/desk").text()).doesNotContain("Our balance at Adyen");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_mollie_has_queued_is_shown_as_waiting_for_our_money_and_needs_no_action() {
+        RefusalScene scene = unfunded("mollie", "queued", 5_000);
+        SHOP.awaitAttempt(scene.name(), "reconcile pending");
+        scene.age("5 DAY");
+
+        assertThat(scene.page(desk)).contains("Our balance is too low", FOR_SUPPORT);
+        assertThat(desk.open("/desk").text()).contains("Our balance at Mollie is too low", "1 refund waits for €50.00");
+
+        scene.fake().topUp(scene.id());
+        SHOP.awaitState(scene.name(), "succeeded");
+        assertThat(scene.moved()).containsExactly(5_000L);
+        assertThat(SHOP.events(scene.name())).doesNotContain("refund.manual_review");
+        assertThat(desk.open("/desk").text()).doesNotContain("Our balance at Mollie");
+    }
+
+    @Test
+    void one_action_sends_what_stripe_has_refused_or_failed_and_not_what_it_has_queued() {
+        RefusalScene refused = unfunded("stripe", "refused", 1_000);
+        RefusalScene failed = acceptedByStripe("failed");
+        RefusalScene queued = acceptedByStripe("pending");
+
+        assertThat(List.of(refused, failed))
+                .extracting(RefusalScene::awaitDecision)
+                .containsOnly(WAITS);
+        SHOP.awaitAttempt(queued.name(), "reconcile pending");
+        assertThat(queued.page(desk)).contains(FOR_SUPPORT);
+
+        refused.fake().topUp(refused.id());
+        failed.fake().setInitialStatus(failed.id(), "succeeded");
+        toppedUp("stripe");
+        SHOP.awaitState(refused.name(), "succeeded");
+        SHOP.awaitState(failed.name(), "succeeded");
+        queued.fake().setStatusOfAllRefunds(queued.id(), "succeeded");
+        SHOP.awaitState(queued.name(), "succeeded");
+
+        assertThat(List.of(refused, failed, queued))
+                .extracting(RefusalScene::moved)
+                .containsOnly(List.of(1_000L));
+        assertThat(SHOP.attempts(queued.name())).containsOnlyOnce("send pending");
+    }
+
+    @Test
+    void the_same_action_sends_what_paypal_and_ecpay_have_refused() {
+        List<RefusalScene> scenes =
+                List.of(unfunded("paypal", "at-paypal", 3_000), unfunded("ecpay", "at-ecpay", 3_000));
+        assertThat(scenes).extracting(RefusalScene::awaitDecision).containsOnly(WAITS);
+
+        for (RefusalScene scene : scenes) {
+            scene.fake().topUp(scene.id());
+            toppedUp(scene.provider());
+        }
+        for (RefusalScene scene : scenes) {
+            SHOP.awaitState(scene.name(), "succeeded");
+            assertThat(scene.moved()).containsExactly(3_000L);
+        }
+    }
+
+    private static RefusalScene unfunded(String provider, String name, long minor) {
+        RefusalScene scene = RefusalScene.at(SHOP, provider, name, minor);
+        scene.fake().simulateLowBalance(scene.id());
+        scene.ask();
+        return scene;
+    }
+
+    private static RefusalScene acceptedByStripe(String status) {
+        RefusalScene scene = RefusalScene.at(SHOP, "stripe", "stripe-" + status, 1_000);
+        SharedStack.STRIPE.setInitialStatus(scene.id(), status);
+        SharedStack.STRIPE.setRefundReason(scene.id(), "insufficient_funds");
+        scene.ask();
+        return scene;
+    }
+
+    private static void toppedUp(String provider) {
+        Response sent = OPERATORS.post(
+                SharedStack.STACK.operators().first(),
+                "/low-balances/" + provider + "/topped-up",
+                "{\"reason\":\"transfer 7\"}");
+        assertThat(sent.body().findValuesAsString("provider")).contains(provider);
+    }
+}

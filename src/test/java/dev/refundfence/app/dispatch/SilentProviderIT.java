@@ -1,0 +1,118 @@
+package dev.refundfence.app.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.PausePointServer;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.ObservedApplication;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One application process with two providers, one of which never replies. */
+@Tag("service")
+@Tag("long")
+@Tag("providers")
+class SilentProviderIT {
+
+    /** The default limit of concurrent workflow tasks per worker in Temporal's SDK. */
+    private static final int SILENT = 200;
+
+    private static final int OTHERS = 20;
+    private static final int CALLERS = 8;
+
+    private final CountDownLatch hanging = new CountDownLatch(SILENT);
+    private final CountDownLatch speaks = new CountDownLatch(1);
+
+    @TempDir
+    private Path folder;
+
+    private FakeStripe stripe;
+    private PausePointServer observer;
+    private Stack stack;
+    private Shop shop;
+
+    @BeforeEach
+    void start() throws IOException {
+        stripe = new FakeStripe();
+        observer = new PausePointServer();
+        stack = Stack.start(
+                Progress.printingTo(System.out),
+                StripeAccount.at(stripe, StackPlan.temporary(folder))
+                        .with(ObservedApplication.PORT, observer.port())
+                        .withJavaArguments(PausePointServer.program()),
+                DatabaseStartup::migrate);
+        shop = Shop.at(stack, stack.caller().caller());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        speaks.countDown();
+        shop.close();
+        stack.close();
+        observer.close();
+        stripe.close();
+    }
+
+    @Test
+    void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
+        stripe.capture("pi_silent", SILENT, "eur");
+        shop.register(
+                "silent", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
+        shop.capture("other", OTHERS, "EUR");
+        observer.respondWith(this::silence);
+
+        asks("silent", SILENT);
+        assertThat(hanging.await(2, TimeUnit.MINUTES)).as("all calls hang").isTrue();
+        asks("other", OTHERS);
+        IntStream.range(0, OTHERS).forEach(i -> shop.awaitState("other-" + i, "succeeded"));
+        assertThat(stripe.paidOrPendingAmounts("pi_silent")).isEmpty();
+
+        speaks.countDown();
+        shop.awaitIdle();
+        assertThat(shop.count("succeeded")).isEqualTo(SILENT + OTHERS);
+        assertThat(stripe.paidOrPendingAmounts("pi_silent")).hasSize(SILENT);
+    }
+
+    /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */
+    private String silence(PausePointServer.Arrival arrival) throws InterruptedException {
+        if (arrival.refund().contains("/silent-") && arrival.point().equals("BEFORE_REQUEST")) {
+            hanging.countDown();
+            speaks.await();
+        }
+        return "go";
+    }
+
+    private void asks(String payment, int refunds) throws InterruptedException {
+        List<Callable<Acceptance>> requests = IntStream.range(0, refunds)
+                .mapToObj(i -> new NewRefund(payment + "-" + i, payment, new Money(1, "EUR")))
+                .<Callable<Acceptance>>map(request -> () -> shop.refunds().request(request))
+                .toList();
+        try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {
+            assertThat(callers.invokeAll(requests).stream().map(Future::resultNow))
+                    .containsOnly(new Acceptance.Accepted());
+        }
+    }
+}

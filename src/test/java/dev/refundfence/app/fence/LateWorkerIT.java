@@ -1,0 +1,112 @@
+package dev.refundfence.app.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.RefundProbe;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.StalledWorker;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.services.StackCaller;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/**
+ * The story of docs/explanation/fencing.md. The test is a worker that stalls: it runs the application's own transactions, outside
+ * Temporal, because Temporal usually drops a stalled worker's task before that worker reaches the fence.
+ */
+@EndToEndTest
+class LateWorkerIT {
+    private static final Money AMOUNT = new Money(3_000, "EUR");
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, StackCaller.NAME);
+
+    @AutoClose
+    private static final RefundProbe PROBE = new RefundProbe(SharedStack.STACK);
+
+    @Autowired
+    private RefundIntake intake;
+
+    @Autowired
+    private Claims claims;
+
+    @Autowired
+    private FencedCalls calls;
+
+    @Autowired
+    private FencedWrites writes;
+
+    @Autowired
+    private Providers providers;
+
+    /** A refund that the stalled worker holds. Its payment has the same name, and room for a second refund. */
+    private record Held(String name, RefundKey key, Fence fence) {}
+
+    @Test
+    void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
+        ProviderGateway ledger = providers.get("ledger");
+        Held held = claimed();
+        var begun =
+                (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
+        ProviderGateway.ProviderResult reply = ledger.send(begun.send(), begun.sending());
+
+        forceTakeoverAndAwaitSuccess(held);
+        var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());
+
+        assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
+        assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        isPaidAndBookedOnce(held);
+    }
+
+    @Test
+    void a_worker_that_stalls_before_its_send_may_not_send() {
+        Held held = claimed();
+
+        forceTakeoverAndAwaitSuccess(held);
+
+        assertThat(calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, providers.get("ledger")::render))
+                .isInstanceOf(BeginAnswer.Superseded.class);
+        assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        isPaidAndBookedOnce(held);
+    }
+
+    /** Accepts and claims a new refund. */
+    private Held claimed() {
+        String name = "late-" + UUID.randomUUID().toString().substring(0, 8);
+        RefundKey key = new RefundKey(new Caller(StackCaller.NAME), new OperationKey(name));
+        SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
+        return new Held(
+                name, key, new StalledWorker(intake, claims).acceptAndClaim(StackCaller.NAME, name, name, AMOUNT));
+    }
+
+    /** Ends the stalled worker's lease, so that the application takes the refund over. */
+    private static void forceTakeoverAndAwaitSuccess(Held held) {
+        PROBE.loseHolder(held.name());
+        SHOP.awaitState(held.name(), "succeeded");
+    }
+
+    private static void isPaidAndBookedOnce(Held held) {
+        assertThat(SHOP.movedAtLedger(held.name())).containsExactly(AMOUNT.minor());
+        assertThat(SHOP.state(held.name())).isEqualTo("succeeded");
+        assertThat(SHOP.booked(held.name())).isEqualTo("3000, reserved 0");
+    }
+}

@@ -1,0 +1,329 @@
+package dev.refundfence.app.fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.PaymentRows;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.HeldStep;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * End-to-end refunds against a faulty ledger. Each ends either in review with a reason, or with three amounts that agree: the requested
+ * one, the one that moved at the ledger, and the one in our records.
+ */
+@EndToEndTest
+class LyingLedgerIT {
+
+    private static final String CALLER = "it-misled";
+    private static final long AMOUNT = 1500;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+
+    private static Shop shop;
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.at(SharedStack.STACK, CALLER);
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @Test
+    void a_refund_that_is_hidden_after_its_reply_was_cut_is_sent_again_by_the_same_key_and_moves_money_once() {
+        asked("hidden", "webhook_never", "cut_reply times=1", "hide");
+
+        succeeds("hidden");
+
+        assertThat(shop.attempts("hidden")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
+    }
+
+    @Test
+    void a_refund_that_a_webhook_told_of_is_not_sent_again_while_look_ups_do_not_show_it() {
+        asked("told", "webhook_first", "cut_reply times=1", "hide");
+        shop.awaitAttempt("told", "reconcile not_found");
+
+        shop.ledger().clearFaults();
+
+        succeeds("told");
+
+        assertThat(shop.attempts("told")).startsWith("send unknown", "reconcile not_found");
+        assertThat(sends("told")).containsExactly("send unknown");
+    }
+
+    @Test
+    void a_refund_that_is_never_shown_and_whose_key_is_forgotten_goes_to_a_person_where_a_webhook_told_of_it() {
+        asked("never-shown", "webhook_first", "cut_reply times=1", "hide", "forget_key");
+        shop.awaitAttempt("never-shown", "reconcile not_found");
+
+        shop.backdateSends("never-shown", "2 DAY");
+
+        isReviewed("never-shown", "outcome_unknown", "REFUND 1 x 1500");
+        assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
+    }
+
+    @Test
+    void an_error_after_the_money_moved_is_no_failure_however_often_it_comes_again() {
+        asked("error", "webhook_never", "answer_500 times=2", "hide");
+
+        succeeds("error");
+
+        assertThat(shop.attempts("error"))
+                .containsExactly(
+                        "send unknown", "reconcile not_found", "send unknown", "reconcile not_found", "send succeeded");
+    }
+
+    @Test
+    void a_gateways_error_page_is_no_failure_and_neither_is_one_in_place_of_a_look_ups_answer() {
+        asked(
+                "gateway",
+                "webhook_never",
+                "answer_502 times=1",
+                "answer_500 on=look_up times=1",
+                "answer_502 on=look_up times=1");
+
+        succeeds("gateway");
+
+        assertThat(shop.attempts("gateway"))
+                .containsExactly("send unknown", "reconcile unknown", "reconcile unknown", "reconcile succeeded");
+    }
+
+    @Test
+    void a_request_that_was_one_too_many_is_known_not_to_have_been_sent_and_is_sent_without_a_look_up() {
+        asked("many", "answer_429 times=2");
+
+        succeeds("many");
+
+        assertThat(shop.attempts("many")).containsExactly("send not_sent", "send not_sent", "send succeeded");
+    }
+
+    @Test
+    void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
+        asked("asked-much", "webhook_never", "cut_reply times=1", "answer_429 on=look_up times=1");
+
+        succeeds("asked-much");
+
+        assertThat(shop.attempts("asked-much"))
+                .containsExactly("send unknown", "reconcile not_sent", "reconcile succeeded");
+    }
+
+    @Test
+    void a_reply_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+        asked("amount", "webhook_never", "wrong_amount by_minor=-500", "wrong_amount on=look_up by_minor=-500");
+
+        isReviewed("amount", "amount_mismatch", "REFUND 1 x 1500");
+
+        assertThat(shop.attempts("amount")).containsExactly("send mismatch");
+    }
+
+    @Test
+    void a_look_up_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
+        asked("found-amount", "webhook_never", "cut_reply times=1", "wrong_amount on=look_up by_minor=1");
+        shop.awaitAttempt("found-amount", "reconcile mismatch");
+
+        // The review waits until the unanswered send can no longer arrive.
+        String payment = "misled-found-amount";
+        new PaymentRows(CALLER, payment, "wallet-" + payment + "/" + payment).age(Duration.ofMinutes(11));
+
+        isReviewed("found-amount", "amount_mismatch", "REFUND 1 x 1500");
+
+        assertThat(shop.attempts("found-amount")).containsOnly("send unknown", "reconcile mismatch");
+    }
+
+    @Test
+    void a_key_that_was_forgotten_after_the_reply_was_cut_is_looked_up_before_it_could_be_sent_again() {
+        asked("forgotten", "webhook_never", "cut_reply times=1", "forget_key");
+
+        succeeds("forgotten");
+
+        assertThat(shop.attempts("forgotten")).containsExactly("send unknown", "reconcile succeeded");
+        assertThat(shop.evidence("forgotten")).as("no webhook came").containsExactly("lookup succeeded");
+    }
+
+    @Test
+    void a_send_that_is_carried_out_after_it_was_sent_again_moves_nothing() {
+        asked("slow", "delay_before ms=60000 times=1");
+        shop.awaitAttempt("slow", "send succeeded");
+
+        shop.ledger().releaseDelayedRequest("slow");
+
+        succeeds("slow");
+        assertThat(shop.attempts("slow")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
+        try (HeldStep lookUp = HeldStep.of(CALLER, "settled", "reconcile")) {
+            asked("settled", "delay_before ms=60000 times=1");
+            lookUp.awaitReached();
+            shop.settle("misled-settled");
+        }
+
+        fails("settled", "already_settled");
+        shop.ledger().releaseDelayedRequest("settled");
+
+        fails("settled", "already_settled");
+        assertThat(shop.attempts("settled")).containsExactly("send unknown", "reconcile not_found", "send declined");
+    }
+
+    @Test
+    void a_refund_that_is_pending_for_a_while_is_no_success_before_it_is_one() {
+        asked("pends", "pend");
+        shop.awaitAttempt("pends", "reconcile pending");
+        assertThat(shop.booked("pends")).isEqualTo("0, reserved 1500");
+
+        shop.ledger().changeRefund("pends", "ok");
+
+        succeeds("pends");
+        assertThat(shop.attempts("pends")).startsWith("send pending", "reconcile pending");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_pending_refund_whose_reply_was_cut_and_that_fails_has_failed_and_moved_nothing() {
+        asked("pends-cut", "webhook_never", "cut_reply times=1", "pend");
+        shop.awaitAttempt("pends-cut", "reconcile pending");
+
+        shop.ledger().changeRefund("pends-cut", "failed");
+
+        fails("pends-cut", "failed");
+        assertThat(shop.attempts("pends-cut")).startsWith("send unknown", "reconcile pending");
+    }
+
+    @Test
+    void a_webhook_that_overtakes_a_cut_reply_and_comes_twice_is_one_piece_of_evidence_before_the_look_up() {
+        asked("twice", "webhook_twice", "webhook_first", "cut_reply times=1");
+
+        succeeds("twice");
+
+        assertThat(sends("twice")).containsExactly("send unknown");
+        assertOneEventAndThenLookUps("twice");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
+        asked("late", "webhook_held", "cut_reply times=1");
+        succeeds("late");
+        assertThat(shop.evidence("late")).containsExactly("lookup succeeded");
+
+        shop.ledger().clearFaults();
+        shop.awaitEvent("late");
+
+        succeeds("late");
+        assertThat(shop.events("late")).containsExactly("refund.accepted", "refund.succeeded");
+    }
+
+    @Test
+    void a_success_that_bounces_is_looked_up_and_opens_the_payments_balance_again() {
+        asked("bounces", "cut_reply times=1");
+        succeeds("bounces");
+
+        // The webhook of the success must not arrive after that of the return.
+        shop.awaitEvent("bounces");
+        shop.ledger().changeRefund("bounces", "return");
+
+        shop.awaitState("bounces", "returned");
+        assertThat(shop.ledger().moved("bounces")).isEqualTo("REFUND 1 x 1500, RETURN 1 x 1500");
+        assertThat(shop.booked("bounces")).isEqualTo("0, reserved 0");
+        assertThat(shop.events("bounces")).endsWith("refund.succeeded", "refund.returned");
+        assertThat(shop.evidence("bounces")).contains("lookup failed");
+        assertThat(shop.differences()).isEmpty();
+
+        // A retry waits while the send that lost its reply may still arrive.
+        shop.updates
+                .sql("UPDATE refund_attempts SET called_at = called_at - INTERVAL 1 HOUR"
+                        + " WHERE job_id = (SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = 'bounces')")
+                .param(CALLER)
+                .update();
+        assertThat(shop.refunds().request(new NewRefund("again", "misled-bounces", new Money(AMOUNT, "TWD"))))
+                .isEqualTo(new Acceptance.Accepted());
+
+        succeeds("again");
+        assertThat(shop.stateAndReason("bounces")).startsWith("returned");
+    }
+
+    @Test
+    void a_review_ends_without_a_person_once_the_provider_tells_the_requested_amount() {
+        asked("reopened", "webhook_held", "wrong_amount by_minor=1", "wrong_amount on=look_up by_minor=1");
+        shop.awaitState("reopened", "manual_review");
+
+        shop.ledger().clearFaults();
+
+        succeeds("reopened");
+
+        assertThat(sends("reopened")).containsExactly("send mismatch");
+        assertThat(shop.events("reopened")).containsSubsequence("refund.manual_review", "refund.succeeded");
+    }
+
+    private static List<String> sends(String key) {
+        return shop.attempts(key).stream()
+                .filter(attempt -> attempt != null && attempt.startsWith("send"))
+                .toList();
+    }
+
+    /** Both the refund's claim and its outflow may look it up. */
+    private static void assertOneEventAndThenLookUps(String key) {
+        assertThat(shop.evidence(key))
+                .startsWith("event succeeded", "lookup succeeded")
+                .containsOnlyOnce("event succeeded")
+                .containsOnly("event succeeded", "lookup succeeded");
+    }
+
+    /** Captures a payment of {@link #AMOUNT} and requests its full refund, with these ledger faults. */
+    private static void asked(String key, String... faults) {
+        askedOf("ledger", key, faults);
+    }
+
+    private static void askedOf(String provider, String key, String... faults) {
+        shop.capture(provider, "misled-" + key, AMOUNT, "TWD");
+        shop.ledger().inject(key, faults);
+        assertThat(shop.refunds().request(new NewRefund(key, "misled-" + key, new Money(AMOUNT, "TWD"))))
+                .isEqualTo(new Acceptance.Accepted());
+    }
+
+    /** Asserts that the requested amount moved once and is booked once. */
+    private static void succeeds(String key) {
+        ends(key, "succeeded");
+        assertThat(shop.ledger().moved(key)).isEqualTo("REFUND 1 x 1500");
+        assertThat(shop.booked(key)).isEqualTo("1500, reserved 0");
+    }
+
+    private static void fails(String key, String code) {
+        ends(key, "failed " + code);
+        assertThat(shop.ledger().moved(key)).isEmpty();
+        assertThat(shop.booked(key)).isEqualTo("0, reserved 0");
+    }
+
+    private static void ends(String key, String standing) {
+        try {
+            shop.refunds().await(key, PATIENCE);
+        } catch (TimeoutException | InterruptedException open) {
+            throw new AssertionError(key + " is " + shop.stateAndReason(key) + " after " + shop.attempts(key), open);
+        }
+        assertThat(shop.stateAndReason(key)).isEqualTo(standing);
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    /** Asserts that the refund is in review, with its amount still reserved and nothing booked. */
+    private static void isReviewed(String key, String reason, String moved) {
+        shop.awaitState(key, "manual_review");
+        assertThat(shop.stateAndReason(key)).isEqualTo("manual_review " + reason);
+        assertThat(shop.ledger().moved(key)).isEqualTo(moved);
+        assertThat(shop.booked(key)).isEqualTo("0, reserved 1500");
+        assertThat(shop.differences()).isEmpty();
+    }
+}

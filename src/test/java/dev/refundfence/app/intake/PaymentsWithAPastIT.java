@@ -1,0 +1,352 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Payments that have earlier refunds, grow, were registered wrongly or were never registered, over HTTP. The fake providers judge. */
+@EndToEndTest
+@Tag("slow")
+class PaymentsWithAPastIT {
+    private static final String CALLER = "past";
+    private static final IntakeClient CLIENT = client(CALLER);
+
+    // Above the numbers that other classes give their payments.
+    private static final AtomicLong PAYMENTS = new AtomicLong(7_400_000);
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    @AutoClose
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** A payment in EUR at a fake provider. {@code id} is the provider's. */
+    private record Order(String provider, String id) {
+        static Order captured(String provider, long minor) {
+            var order = new Order(provider, Purchase.fake(provider).paymentId(PAYMENTS.incrementAndGet()));
+            order.fake().capture(order.id, minor, "EUR");
+            return order;
+        }
+
+        FakeProvider fake() {
+            return Purchase.fake(provider);
+        }
+
+        /** The shop's own id of the payment. */
+        String name() {
+            return "order-" + id;
+        }
+
+        String key(String refund) {
+            return id + "-" + refund;
+        }
+
+        /** The old system refunds, and no webhook is sent. Returns the provider's id of the refund. */
+        String refundedDaysAgo(int days, long minor) {
+            return fake().refundByOtherSystem(id, minor, Instant.now().minus(Duration.ofDays(days)), false);
+        }
+
+        /** {@code earlierRefunds}: JSON objects. */
+        String body(long minor, String... earlierRefunds) {
+            String history =
+                    earlierRefunds.length == 0 ? "" : ",\"earlier_refunds\":[" + String.join(",", earlierRefunds) + "]";
+            return """
+                    {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"%s}""".formatted(provider, id, minor, history);
+        }
+
+        Response register(long minor, String... earlierRefunds) {
+            return CLIENT.put("/v1/payments/" + name(), body(minor, earlierRefunds));
+        }
+
+        Response correct(String body) {
+            return CLIENT.post("/v1/payments/" + name() + "/correction", null, body);
+        }
+
+        Response payment() {
+            return CLIENT.get("/v1/payments/" + name());
+        }
+
+        Response request(String refund, long minor) {
+            return CLIENT.post("/v1/refunds", key(refund), IntakeClient.refundBody(name(), minor, "EUR"));
+        }
+
+        /** Requests a new refund, and returns its {@link #outcome}. */
+        String refund(String refund, long minor) throws InterruptedException {
+            Response reply = request(refund, minor);
+            assertThat(reply.status()).as("%s", reply.body()).isEqualTo(201);
+            return outcome(refund);
+        }
+
+        /** Waits until the refund is closed or in review, and returns that with all that the provider has paid. */
+        String outcome(String refund) throws InterruptedException {
+            if (provider.equals("adyen")) {
+                SHOP.await(
+                        "a send or a stop",
+                        key(refund),
+                        () -> isDecided(refund) || SHOP.attempts(key(refund)).contains("send pending"));
+                deliverLastWebhook();
+            }
+            SHOP.await("a decision", key(refund), () -> isDecided(refund));
+            return SHOP.stateAndReason(key(refund)) + ", paid " + fake().paidOrPendingAmounts(id);
+        }
+
+        private boolean isDecided(String refund) {
+            return !SHOP.state(key(refund)).matches("ready|running");
+        }
+
+        void deliverLastWebhook() throws InterruptedException {
+            String event = fake().events().stream()
+                    .filter(body -> body.contains(id))
+                    .toList()
+                    .getLast();
+            URI address = URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider);
+            assertThat(fake().signedWebhook(event).postTo(HTTP, address)).isBetween(200, 204);
+        }
+    }
+
+    @AfterEach
+    void our_books_never_contradict_themselves() {
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    // Earlier refunds
+
+    @ParameterizedTest
+    @ValueSource(strings = {"adyen", "stripe", "paypal", "mollie"})
+    void a_request_under_the_old_systems_key_is_answered_and_not_paid_again(String provider) {
+        Order order = Order.captured(provider, 10_000);
+        String refundId = order.refundedDaysAgo(3, 3_000);
+        assertThat(order.register(10_000, earlier(3_000, refundId, order.key("old")))
+                        .status())
+                .isEqualTo(201);
+
+        Response repeat = order.request("old", 3_000);
+
+        assertThat(repeat.brief()).isEqualTo("200 succeeded");
+        assertThat(repeat.text("provider_refund_id")).isEqualTo(refundId);
+        assertThat(order.request("old", 2_000).brief()).isEqualTo("422 operation_key_conflict");
+        assertThat(order.fake().paidOrPendingAmounts(order.id)).containsExactly(3_000L);
+        assertThat(SHOP.events(order.key("old"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
+    void a_ticket_with_a_small_refund_200_days_ago_is_refunded_without_a_person(boolean isDeclared, long minor)
+            throws InterruptedException {
+        Order ticket = Order.captured("stripe", 12_000);
+        ticket.refundedDaysAgo(200, 1_500);
+        Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);
+        assertThat(registered.status()).isEqualTo(201);
+
+        assertThat(ticket.refund("cancel", minor)).isEqualTo("succeeded, paid [1500, " + minor + "]");
+        assertThat(ticket.payment().text("outside_minor")).isEqualTo("1500");
+    }
+
+    @Test
+    void a_payment_in_one_call_brings_its_history() {
+        Order order = Order.captured("adyen", 10_000);
+        String payment = order.body(10_000, earlier(3_000, order.refundedDaysAgo(3, 3_000), order.key("old")));
+
+        assertThat(requestWith(CLIENT, order.key("old"), payment).brief()).isEqualTo("200 succeeded");
+        assertThat(order.fake().paidOrPendingAmounts(order.id)).containsExactly(3_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"adyen", "stripe"})
+    void a_late_refund_of_the_old_system_stops_the_same_request_even_if_it_is_loaded_afterwards(String provider)
+            throws InterruptedException {
+        Order order = Order.captured(provider, 10_000);
+        order.register(10_000);
+        String refundId = order.fake().refundByOtherSystem(order.id, 3_000, Instant.now(), true);
+        if (provider.equals("adyen")) {
+            order.deliverLastWebhook();
+        }
+        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review refunded_outside, paid [3000]");
+
+        assertThat(order.register(10_000, earlier(3_000, refundId, order.key("late")))
+                        .status())
+                .isEqualTo(200);
+
+        assertThat(order.outcome("late")).startsWith("manual_review").endsWith("paid [3000]");
+    }
+
+    @Test
+    void a_refund_that_both_systems_have_paid_is_a_case() throws InterruptedException {
+        Order order = Order.captured("adyen", 10_000);
+        order.register(10_000);
+        String refundId = order.refundedDaysAgo(0, 3_000);
+        assertThat(order.refund("both", 3_000)).isEqualTo("succeeded, paid [3000, 3000]");
+
+        order.register(10_000, earlier(3_000, refundId, order.key("both")));
+
+        Response payment = new OperatorProbe(SharedStack.STACK).get("/payments/" + CALLER + "/" + order.name());
+        assertThat(payment.body().path("cases").findValuesAsString("reason")).containsExactly("paid_twice");
+    }
+
+    // Further captures
+
+    @ParameterizedTest
+    @CsvSource({"stripe, true", "stripe, false", "adyen, true"})
+    void a_second_capture_is_refunded(String provider, boolean isRegisteredAgain) throws InterruptedException {
+        Order order = Order.captured(provider, 4_000);
+        order.fake().captureFirstPart(order.id, 4_000, 10_000, "EUR");
+        assertThat(order.register(4_000).status()).isEqualTo(201);
+        assertThat(order.refund("first", 1_000)).isEqualTo("succeeded, paid [1000]");
+
+        order.fake().captureMore(order.id, 6_000);
+        if (isRegisteredAgain) {
+            assertThat(order.register(10_000).text("captured_minor")).isEqualTo("10000");
+        }
+        Response underAnotherId = CLIENT.put("/v1/payments/" + order.name() + "b", order.body(6_000));
+
+        assertThat(underAnotherId.brief()).isEqualTo("409 payment_conflict");
+        assertThat(underAnotherId.text("detail")).contains(order.name());
+        assertThat(order.refund("second", 6_000)).isEqualTo("succeeded, paid [1000, 6000]");
+        assertThat(order.register(4_000).text("refundable_minor"))
+                .as("after a late repeat of the first registration")
+                .isEqualTo("3000");
+    }
+
+    // One call, and other forms of an id
+
+    @Test
+    void a_payment_that_nobody_registered_is_refunded_by_its_charge_and_stays_one_payment()
+            throws InterruptedException {
+        Order order = Order.captured("stripe", 5_000);
+
+        Response byCharge = requestWith(CLIENT, order.key("charge"), onlyId(FakeStripe.chargeOf(order.id)));
+
+        assertThat(byCharge.text("payment_id")).isEqualTo(order.id);
+        assertThat(order.outcome("charge")).isEqualTo("succeeded, paid [3000]");
+        assertThat(requestWith(CLIENT, order.key("intent"), onlyId(order.id)).brief())
+                .isEqualTo("422 exceeds_refundable");
+    }
+
+    @Test
+    void no_caller_reaches_anothers_payment_by_its_charge() {
+        Order order = Order.captured("stripe", 5_000);
+        order.register(5_000);
+
+        Response reply = requestWith(client("reads"), order.key("theft"), onlyId(FakeStripe.chargeOf(order.id)));
+
+        assertThat(reply.brief()).isEqualTo("409 payment_conflict");
+        assertThat(reply.text("detail")).doesNotContain(order.name(), "50.00");
+        assertThat(order.payment().text("refundable_minor")).isEqualTo("5000");
+    }
+
+    // Corrections
+
+    @Test
+    void a_wrong_currency_and_id_are_corrected_until_a_refund_is_sent() throws InterruptedException {
+        Order order = Order.captured("stripe", 10_000);
+        Order other = Order.captured("stripe", 10_000);
+        CLIENT.put("/v1/payments/" + order.name(), other.body(100).replace("EUR", "USD"));
+        assertThat(order.register(10_000).brief()).isEqualTo("409 payment_conflict");
+
+        assertThat(order.correct(order.body(10_000)).status()).isEqualTo(200);
+
+        assertThat(order.refund("return", 3_000)).isEqualTo("succeeded, paid [3000]");
+        assertThat(other.fake().paidOrPendingAmounts(other.id)).isEmpty();
+        assertThat(order.correct(other.body(10_000)).brief()).isEqualTo("409 payment_conflict");
+        assertThat(order.correct(order.body(2_999)).brief()).isEqualTo("422 amount_invalid");
+        assertThat(order.correct(order.body(3_000)).text("refundable_minor")).isEqualTo("0");
+    }
+
+    // Bad histories
+
+    @Test
+    void a_history_above_the_capture_is_refused_whole() {
+        Order order = Order.captured("adyen", 10_000);
+
+        Response reply =
+                order.register(10_000, earlier(6_000, "A" + order.id, order.key("a")), "{\"amount_minor\":4001}");
+
+        assertRefusedWhole(order, reply, "raise captured_minor");
+    }
+
+    @Test
+    void a_history_that_contradicts_the_provider_is_refused_whole() {
+        Order order = Order.captured("stripe", 10_000);
+        String refundId = order.refundedDaysAgo(9, 3_000);
+        String truth = earlier(3_000, refundId, order.key("a"));
+
+        assertRefusedWhole(
+                order,
+                order.register(10_000, earlier(2_000, refundId, order.key("a"))),
+                "earlier_refunds[0].amount_minor");
+        assertRefusedWhole(order, order.register(10_000, truth, "{\"amount_minor\":500}"), "earlier_refunds[1]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"adyen", "stripe"})
+    void a_history_that_repeats_another_payments_refund_is_refused_whole(String provider) {
+        Order other = Order.captured(provider, 10_000);
+        String othersRefund = other.refundedDaysAgo(9, 3_000);
+        other.register(10_000, earlier(3_000, othersRefund, other.key("a")));
+        Order order = Order.captured(provider, 10_000);
+        String ownRefund = order.refundedDaysAgo(9, 3_000);
+
+        assertRefusedWhole(
+                order, order.register(10_000, earlier(3_000, othersRefund, order.key("a"))), "earlier_refunds[0]");
+        assertRefusedWhole(
+                order,
+                order.register(10_000, earlier(3_000, ownRefund, other.key("a"))),
+                "earlier_refunds[0].operation_key");
+    }
+
+    @Test
+    void a_shorter_history_frees_no_money() {
+        Order order = Order.captured("adyen", 10_000);
+        order.register(10_000, "{\"amount_minor\":3000}", "{\"amount_minor\":2000}");
+
+        assertThat(order.register(10_000, "{\"amount_minor\":2000}").text("refundable_minor"))
+                .isEqualTo("5000");
+        assertThat(order.register(10_000).text("refundable_minor")).isEqualTo("5000");
+    }
+
+    private static void assertRefusedWhole(Order order, Response reply, String detail) {
+        assertThat(reply.brief()).isEqualTo("422 history_invalid");
+        assertThat(reply.text("detail")).contains(detail);
+        assertThat(order.payment().status()).isEqualTo(404);
+        assertThat(SHOP.storedRefunds(order.id)).isZero();
+    }
+
+    private static String earlier(long minor, String refundId, String key) {
+        return """
+                {"amount_minor":%d,"provider_refund_id":"%s","operation_key":"%s"}""".formatted(minor, refundId, key);
+    }
+
+    private static String onlyId(String atStripe) {
+        return "{\"provider\":\"stripe\",\"provider_payment_id\":\"" + atStripe + "\"}";
+    }
+
+    /** Requests 30.00 of the payment that the request carries, without an id of the caller's own. */
+    private static Response requestWith(IntakeClient caller, String key, String payment) {
+        return caller.post(
+                "/v1/refunds", key, "{\"amount_minor\":3000,\"currency\":\"EUR\",\"payment\":" + payment + "}");
+    }
+
+    private static IntakeClient client(String caller) {
+        return new IntakeClient(SharedStack.STACK.applicationUrl(), caller, SharedStack.SECRET + caller);
+    }
+}

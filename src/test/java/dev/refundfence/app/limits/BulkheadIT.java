@@ -1,0 +1,161 @@
+package dev.refundfence.app.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** One principal sends 40 requests that wait for a lock of the test's. The others are served meanwhile. */
+@EndToEndTest
+@Tag("slow")
+class BulkheadIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final int FLOOD = 40;
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, "disputes");
+
+    // The requests must outwait the test, however slow the machine is.
+    @AutoClose("stop")
+    private static final Instance PATIENT = STACK.addApplication(Map.of("REFUNDS_DB_REQUEST_TIMEOUT", "20s"));
+
+    @BeforeAll
+    static void start() {
+        PATIENT.start();
+    }
+
+    @Test
+    void a_caller_with_many_disputes_of_one_payment_leaves_connections_to_the_others() throws SQLException {
+        IntakeClient greedy = client("disputes");
+        greedy.pay("contested", 100);
+        String lost = "{\"disputed\":false,\"lost_dispute_id\":\"cb-%d\",\"lost_minor\":1}";
+
+        List<Integer> statuses = flood(
+                lockOf("disputes", "contested"),
+                10,
+                n -> greedy.post("/v1/payments/contested/dispute", null, lost.formatted(n))
+                        .status(),
+                () -> {
+                    assertThat(client("victim").pay("beside-disputes", 100).status())
+                            .isEqualTo(201);
+                    assertThat(greedy.get("/v1/payments/contested").status()).isEqualTo(200);
+                });
+
+        assertThat(statuses).containsOnly(200);
+        assertThat(greedy.get("/v1/payments/contested").text("outside_minor")).isEqualTo("" + FLOOD);
+    }
+
+    @Test
+    void a_provider_with_many_webhooks_leaves_connections_to_the_others() throws SQLException {
+        SHOP.register(
+                "hooked", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_hooked"), new Money(100, "EUR"));
+        String event = """
+                {"id":"evt_hooked%1$d","type":"charge.dispute.created",
+                "data":{"object":{"id":"dp_hooked%1$d","payment_intent":"pi_hooked","status":"needs_response"}}}""";
+
+        List<Integer> statuses = flood(
+                lockOf("disputes", "hooked"),
+                10,
+                n -> StripeAccount.sendWebhook(PATIENT.url(), event.formatted(n)),
+                () -> assertThat(client("victim").pay("beside-webhooks", 100).status())
+                        .isEqualTo(201));
+
+        assertThat(statuses).containsOnly(204);
+    }
+
+    @Test
+    void a_viewer_with_many_statements_at_api_and_desk_leaves_connections_to_the_others() throws SQLException {
+        String url = PATIENT.url();
+        String password = RawRequest.password(SharedStack.VIEWER);
+        String session = RawRequest.session(url, SharedStack.VIEWER);
+        String colleague = RawRequest.session(url, STACK.operators().first());
+
+        List<String> responses = flood(
+                new Lock("LOCK TABLES settlement_files WRITE", "%where `settlement_files`.`id` =%"),
+                5,
+                n -> n % 2 == 0
+                        ? RawRequest.call(url, "GET /operator/v1/settlements/999999/statement", password)
+                        : RawRequest.call(url, "GET /desk/reconciliation/statement.txt?id=999999", session),
+                () -> {
+                    assertThat(client("victim").get("/v1/refunds").status()).isEqualTo(200);
+                    assertThat(RawRequest.call(url, "GET /desk/find", colleague))
+                            .startsWith("HTTP/1.1 200");
+                });
+
+        assertThat(responses).allMatch(response -> response.contains("no settlement file 999999"));
+    }
+
+    /** {@code waiter}: a LIKE pattern for the statements that wait for it. */
+    private record Lock(String statement, String waiter) {}
+
+    private static Lock lockOf(String caller, String payment) {
+        return new Lock(
+                "SELECT 1 FROM payments WHERE caller = '" + caller + "' AND payment_id = '" + payment + "' FOR UPDATE",
+                "%FROM `payments` %" + payment + "%FOR UPDATE");
+    }
+
+    /** Runs {@code others} while exactly {@code share} of the requests wait for the lock. Returns all their results. */
+    private static <T> List<T> flood(Lock lock, int share, IntFunction<T> request, Runnable others)
+            throws SQLException {
+        SchemaAccess schema = STACK.applicationSchema();
+        List<CompletableFuture<T>> requests;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                Connection holder =
+                        DriverManager.getConnection(schema.url(), schema.migrationUser(), schema.migrationPassword());
+                Statement sql = holder.createStatement()) {
+            holder.setAutoCommit(false);
+            sql.execute(lock.statement());
+            requests = IntStream.range(0, FLOOD)
+                    .mapToObj(n -> CompletableFuture.supplyAsync(() -> request.apply(n), threads))
+                    .toList();
+            SHOP.awaitZero("requests still to reach the lock", () -> Math.max(0, share - waitingFor(lock)));
+
+            others.run();
+
+            assertThat(waitingFor(lock)).isEqualTo(share);
+            assertThat(requests).noneMatch(CompletableFuture::isDone);
+        }
+        return requests.stream().map(CompletableFuture::join).toList();
+    }
+
+    // A user sees the statements of its own connections.
+    private static long waitingFor(Lock lock) {
+        SchemaAccess schema = STACK.applicationSchema();
+        return JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()))
+                .sql("SELECT COUNT(*) FROM information_schema.processlist"
+                        + " WHERE id <> CONNECTION_ID() AND db = DATABASE() AND info LIKE ?")
+                .param(lock.waiter())
+                .query(Long.class)
+                .single();
+    }
+
+    private static IntakeClient client(String caller) {
+        return new IntakeClient(PATIENT.url(), caller, SharedStack.SECRET + caller);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.refundfence.app.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is refused before it costs anything: long headers, uploads without the role, and too many requests at once. */
+@EndToEndTest
+@Tag("slow")
+class RequestLimitsIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String URL = STACK.applicationUrl();
+    private static final Operator ANN = STACK.operators().first();
+    private static final String JSON = "Content-Type: application/json";
+    private static final String UNFINISHED = "Content-Length: 50";
+    private static final String REDRIVE = "POST /operator/v1/events/redrive";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, "web-shop");
+
+    private final List<RawRequest> open = new ArrayList<>();
+
+    @AfterEach
+    void breakOff() {
+        open.forEach(RawRequest::close);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST /webhooks/stripe,     Stripe-Signature",
+        "POST /webhooks/ledger,     Webhook-Signature",
+        "GET /v1/refunds,           Signature-Input",
+        "GET /operator/v1/reviews,  Authorization",
+        "GET /desk/login,           Accept-Language"
+    })
+    void a_long_header_is_refused_by_name(String call, String name) {
+        assertThat(RawRequest.call(URL, call, name + ": t=1" + ",a=0".repeat(1_950)))
+                .startsWith("HTTP/1.1 400")
+                .containsIgnoringCase("the header " + name + " may have at most 2048 characters");
+    }
+
+    @Test
+    void many_languages_are_no_error() {
+        assertThat(RawRequest.call(URL, "GET /desk/login", "Accept-Language: de,fr,it,es,pt,nl,da,sv,fi,pl,cs,en"))
+                .startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void the_lines_of_a_repeated_header_count_together_and_the_ledger_has_the_same_limit() {
+        String half = "Signature: " + "a".repeat(1_024);
+
+        assertThat(RawRequest.call(STACK.ledger().url(), "GET /ledger/v1/debits/x/refunds", half, half))
+                .contains("request_invalid", "at most 2048 characters");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Cookie: other=", "Referer: http://127.0.0.1/desk/find?q="})
+    void what_a_browser_adds_may_be_longer_but_is_bounded_too(String header) {
+        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(4_000)))
+                .startsWith("HTTP/1.1 200");
+        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(8_192)))
+                .startsWith("HTTP/1.1 400");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST /desk/reconciliation/file", "POST /desk/batches/upload"})
+    void a_viewers_upload_is_refused_before_it_is_read(String call) {
+        String session = RawRequest.session(URL, SharedStack.VIEWER);
+
+        assertThat(begin(call, session, "Content-Type: multipart/form-data; boundary=b", UNFINISHED)
+                        .response())
+                .startsWith("HTTP/1.1 403")
+                .contains("Your role does not allow this");
+    }
+
+    @Test
+    void a_file_that_is_too_large_is_refused_before_it_is_read() {
+        String session = RawRequest.session(URL, ANN);
+        String form = "Content-Type: multipart/form-data; boundary=b";
+
+        assertThat(begin("POST /desk/batches/upload", session, form, "Content-Length: 201000000")
+                        .response())
+                .startsWith("HTTP/1.1 413");
+    }
+
+    @Test
+    void a_viewers_upload_to_the_api_is_refused_before_it_is_read() {
+        String viewer = RawRequest.password(SharedStack.VIEWER);
+
+        assertThat(begin("POST /operator/v1/settlements/ledger", viewer, "Content-Type: text/csv", UNFINISHED)
+                        .response())
+                .contains("role_missing");
+    }
+
+    @Test
+    void an_operators_eleventh_write_is_refused_at_api_and_desk_and_nothing_else_is() {
+        String session = RawRequest.session(URL, ANN);
+        String password = RawRequest.password(ANN);
+        List<RawRequest> api = eleven(() -> begin(REDRIVE, password, JSON, UNFINISHED));
+        List<RawRequest> desk = eleven(() -> begin("POST /desk/zone", session, RawRequest.FORM, UNFINISHED));
+
+        SHOP.awaitZero(
+                "refusals to come",
+                () -> 12 - open.stream().filter(RawRequest::isAnswered).count());
+        assertThat(firstAnswer(api))
+                .startsWith("HTTP/1.1 429")
+                .contains("Retry-After: 1", "too_many_at_once", "already has 10 requests that write in progress");
+        assertThat(firstAnswer(desk)).startsWith("HTTP/1.1 429").contains("<h1", "Nothing was done");
+        assertThat(RawRequest.call(URL, "GET /desk", session)).startsWith("HTTP/1.1 200");
+        assertThat(chooseZone(RawRequest.session(URL, SharedStack.VIEWER))).startsWith("HTTP/1.1 30");
+
+        breakOff();
+        assertThat(chooseZone(session)).startsWith("HTTP/1.1 30");
+    }
+
+    @Test
+    void the_cookie_of_an_ended_session_does_not_occupy_its_operators_share() {
+        String ended = RawRequest.session(URL, ANN);
+        RawRequest.submit(URL, "/desk/logout", ended, "");
+        String current = RawRequest.session(URL, ANN);
+        Stream.generate(() -> begin("POST /desk/login", ended, RawRequest.FORM, UNFINISHED))
+                .limit(30)
+                .forEach(request -> request.send("name="));
+
+        assertThat(chooseZone(current)).startsWith("HTTP/1.1 30");
+    }
+
+    private static List<RawRequest> eleven(Supplier<RawRequest> request) {
+        return Stream.generate(request).limit(11).toList();
+    }
+
+    private static String firstAnswer(List<RawRequest> all) {
+        return all.stream()
+                .filter(RawRequest::isAnswered)
+                .findFirst()
+                .orElseThrow()
+                .response();
+    }
+
+    private static String chooseZone(String session) {
+        return RawRequest.submit(URL, "/desk/zone", session, "zone=UTC");
+    }
+
+    private RawRequest begin(String call, String... headers) {
+        RawRequest request = new RawRequest(URL, call, headers);
+        open.add(request);
+        return request;
+    }
+}

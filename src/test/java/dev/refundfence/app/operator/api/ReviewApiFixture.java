@@ -1,0 +1,413 @@
+package dev.refundfence.app.operator.api;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchFileService;
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.InMemoryBindingStore;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.Schema;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.ForcedWrites;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.login.SsoAccounts;
+import dev.refundfence.engine.report.PaymentQueries;
+import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.WebhookGaps;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.ledger.LedgerContract;
+import dev.refundfence.provider.ledger.LedgerProvider;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.LoginFile;
+import dev.refundfence.services.SchemaAccess;
+import io.temporal.client.WorkflowClient;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.security.crypto.bcrypt.BCrypt;
+
+/** The operator API on a real database and real HTTP, without Temporal. It also creates refunds in review. */
+final class ReviewApiFixture implements AutoCloseable {
+
+    static final String SECRET = "a-machine-made-secret-of-32-letters-or-more";
+    static final Caller SHOP = new Caller("desk-shop");
+
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+    private static final ProviderGateway LEDGER = new LedgerProvider()
+            .open(new ProviderSettings(
+                    URI.create("http://127.0.0.1:1"),
+                    "default",
+                    LedgerContract.DEFAULT,
+                    List.of(),
+                    Map.of("secret", SECRET)));
+    private static final ProviderContract CONTRACT = LEDGER.contract();
+    private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
+    private static final OperatorPermissions STAFF = StoreFixture.staff(
+            Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)),
+            Map.of("TWD", 1000L));
+    private static ReviewApiFixture shared;
+
+    final SchemaAccess access = DatabaseServer.shared().freshSchema();
+    private final HikariDataSource pool;
+    private final Transactions transactions;
+    private final ConfigurableApplicationContext context;
+    final JdbcClient sql;
+
+    // Not a @Configuration, or the real application's component scan would pick it up.
+    @EnableAutoConfiguration(
+            excludeName = {
+                "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
+            })
+    @EnableConfigurationProperties(RefundsProperties.class)
+    @Import({
+        OperatorApiConfiguration.class,
+        ReviewController.class,
+        SettlementController.class,
+        Settlements.class,
+        OperatorMvcConfiguration.class,
+        OperatorBatchesController.class,
+        BatchApi.class,
+        BatchFileService.class,
+        Batches.class,
+        BatchUploads.class,
+        BatchReports.class,
+        RefundRequestsController.class,
+        RefundRequestService.class,
+        PaymentReviewController.class,
+        EventsController.class,
+        ProvidersController.class,
+        LowBalancesController.class,
+        WebhookGapsController.class,
+        WorkflowRestartController.class,
+        OperatorActions.class,
+        DatabaseProblems.class
+    })
+    static class TestApplication {}
+
+    ReviewApiFixture() {
+        Schema.migrate(
+                new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
+                access.user(),
+                List.of("%"));
+        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "desk", 8);
+        transactions = new Transactions(pool);
+        // Not from the pool, whose connections have no autocommit.
+        sql = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
+        context = new SpringApplicationBuilder(TestApplication.class)
+                .initializers(empty -> {
+                    var beans = (org.springframework.context.support.GenericApplicationContext) empty;
+                    RefundQueries refunds = new RefundQueries(transactions);
+                    beans.registerBean(Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
+                    beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
+                    beans.registerBean(
+                            PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
+                    beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of()));
+                    beans.registerBean(Reviews.class, () -> new Reviews(transactions));
+                    beans.registerBean(WorkList.class, () -> new WorkList(transactions));
+                    beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
+                    beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
+
+                    beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
+                    beans.registerBean(
+                            RefundRequests.class,
+                            () -> new RefundRequests(
+                                    StoreFixture.intake(transactions, ReviewApiFixture::contract),
+                                    new Payments(transactions),
+                                    new Registrations(transactions, new Providers(Map.of()))));
+                    beans.registerBean(RefundQueries.class, () -> refunds);
+                    beans.registerBean(
+                            Resolutions.class,
+                            () -> new Resolutions(
+                                    transactions,
+                                    ReviewApiFixture::contract,
+                                    query -> new PaymentRead.Described(
+                                            new Money(
+                                                    Money.MAX_MINOR,
+                                                    query.amount().currency()),
+                                            null,
+                                            false,
+                                            PaymentRead.RefundCoverage.EXPLAINED),
+                                    STAFF,
+                                    new DailyLimits(Map.of())));
+                    beans.registerBean(UndeliveredEvents.class, () -> new UndeliveredEvents(transactions));
+                    ProviderControls controls = new ProviderControls(transactions);
+                    beans.registerBean(ProviderControls.class, () -> controls);
+                    beans.registerBean(
+                            FailoverMonitor.class,
+                            () -> new FailoverMonitor(
+                                    transactions,
+                                    new InMemoryBindingStore(),
+                                    new FailoverMonitor.Settings(
+                                            Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
+                    beans.registerBean(Transactions.class, () -> transactions);
+                    // Nothing listens there. Only WorkflowRestartController would call it.
+                    beans.registerBean(
+                            WorkflowClient.class,
+                            () -> WorkflowClient.newInstance(
+                                    WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                                            .setTarget("127.0.0.1:1")
+                                            .build())));
+                    beans.registerBean(OperatorPermissions.class, () -> STAFF);
+                    beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
+                })
+                .run(settings().entrySet().stream()
+                        .map(setting -> "--" + setting.getKey() + "=" + setting.getValue())
+                        .toArray(String[]::new));
+    }
+
+    private static Map<String, String> settings() {
+        return Map.ofEntries(
+                Map.entry("server.port", "0"),
+                // So that a test can come from another address.
+                Map.entry("server.forward-headers-strategy", "native"),
+                Map.entry("management.server.port", "-1"),
+                Map.entry("management.endpoint.health.validate-group-membership", "false"),
+                Map.entry("refunds.providers.ledger.account", "default"),
+                Map.entry("refunds.providers.stripe.account", "acct_1/test"),
+                Map.entry("refunds.providers.cards.type", "stripe"),
+                Map.entry("refunds.providers.cards.account", "acct_2/test"),
+                Map.entry("refunds.providers.adyen.account", "ShopEU"),
+                Map.entry("refunds.providers.adyen.settlement-format", "adyen"),
+                Map.entry("refunds.providers.paypal.account", "SHOPPAYPAL123"),
+                Map.entry("refunds.providers.paypal.settlement-format", "paypal"),
+                Map.entry("refunds.operators[0].name", "ann"),
+                Map.entry("refunds.operators[0].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[0].roles", "reviewer,approver"),
+                Map.entry("refunds.operators[1].name", "Bob"),
+                Map.entry("refunds.operators[1].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[1].roles", "reviewer,approver"),
+                Map.entry("refunds.operators[2].name", "vera"),
+                Map.entry("refunds.operators[2].password", "{noop}" + SECRET),
+                Map.entry("refunds.operators[2].roles", "viewer"),
+                Map.entry("refunds.operators[3].name", "rita"),
+                Map.entry("refunds.operators[3].password", "{bcrypt}" + BCrypt.hashpw(SECRET, BCrypt.gensalt())),
+                Map.entry("refunds.operators[3].roles", "reviewer"));
+    }
+
+    static ProviderContract contract(String provider) {
+        return provider.equals("ledger") ? CONTRACT : null;
+    }
+
+    /** For tests that do not mind other tests' rows. It lives as long as the JVM. */
+    static synchronized ReviewApiFixture shared() {
+        if (shared == null) {
+            shared = new ReviewApiFixture();
+        }
+        return shared;
+    }
+
+    /** Runs the command line against this fixture. {@code home}: a temporary folder. */
+    String command(Path home, String operator, Object... arguments) throws IOException {
+        Path stack = Files.createDirectories(home.resolve(".cache/stack"));
+        Files.writeString(LoginFile.path(stack), "operator." + operator + "=" + SECRET);
+        CommandFixture commands = new CommandFixture(home, Map.of("application", "http://127.0.0.1:" + port()));
+        try (commands) {
+            return Commands.refunds(arguments);
+        }
+    }
+
+    <T> T bean(Class<T> type) {
+        return context.getBean(type);
+    }
+
+    OperatorHttpClient as(String operator) {
+        return new OperatorHttpClient(port(), operator, SECRET);
+    }
+
+    int port() {
+        return ((WebServerApplicationContext) context).getWebServer().getPort();
+    }
+
+    /** Registers a payment with the id {@code pay-} and the returned name. */
+    String payment(long minor, String currency) {
+        String name = "r-" + NUMBER.incrementAndGet();
+        new PaymentIntake(transactions)
+                .register(new Payment(
+                        SHOP,
+                        "pay-" + name,
+                        new Payment.ProviderRef("ledger", "default", "w/" + name),
+                        new Money(minor, currency)));
+        return name;
+    }
+
+    /** Creates a refund in review whose send began two hours ago, and returns its key. */
+    String inReview(long minor, String currency) {
+        String name = payment(minor, currency);
+        AcceptAnswer.Accepted accepted =
+                (AcceptAnswer.Accepted) StoreFixture.intake(transactions, ReviewApiFixture::contract)
+                        .accept(new ValidRefundRequest(
+                                new RefundKey(SHOP, new OperationKey(name)),
+                                "pay-" + name,
+                                new Money(minor, currency),
+                                ValidRefundRequest.Extras.NONE));
+        toReview(accepted.refund().jobId(), NextAction.SEND);
+        return name;
+    }
+
+    /** As {@link #inReview}, and a later look-up found nothing, so that operators may close the refund. */
+    String lookedUp(long minor, String currency) {
+        String key = inReview(minor, currency);
+        sql.sql(
+                        "UPDATE refund_jobs SET state = 'ready', review_reason = NULL, waits_for = 'provider', next_action = 'reconcile',"
+                                + " next_run_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
+                .param(key)
+                .update();
+        toReview(job(key), NextAction.RECONCILE);
+        sql.sql("UPDATE refund_attempts SET outcome = 'not_found' WHERE kind = 'reconcile' AND job_id = ?")
+                .param(job(key))
+                .update();
+        return key;
+    }
+
+    /** Stores the provider's proof of a refund of this refund's payment, in TWD: ours if {@code withOurKey}, else made outside. */
+    void providerPaid(String key, String providerRefundId, long minor, boolean withOurKey) {
+        Money amount = new Money(minor, "TWD");
+        new EvidenceInbox(transactions)
+                .store(
+                        Reports.webhooks("ledger", "default", true),
+                        new ProviderEvent(
+                                providerRefundId,
+                                new ProviderEvent.RefundRef(withOurKey ? providerKey(key) : null, providerRefundId),
+                                send -> new ProviderOutcome.Succeeded(providerRefundId),
+                                new Reply("ok", amount, "{}"),
+                                new ReportedRefund(
+                                        providerRefundId,
+                                        List.of("w/" + key),
+                                        amount,
+                                        ReportedRefund.Status.SUCCEEDED)));
+    }
+
+    /** The provider proves that it paid this refund as "pr-KEY", in TWD, and the refund is back in review. */
+    void paidInReview(String key, long minor) {
+        providerPaid(key, "pr-" + key, minor, true);
+        toReview(job(key), NextAction.RECONCILE);
+    }
+
+    /** Claims the refund, begins the call, and moves it to review without a reply. */
+    void toReview(long jobId, NextAction call) {
+        Duration lease = Duration.ofSeconds(30);
+        OperationKey key = new OperationKey(sql.sql("SELECT operation_key FROM refund_jobs WHERE id = ?")
+                .param(jobId)
+                .query(String.class)
+                .single());
+        Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
+                .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
+                .fence();
+        new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
+                .begin(fence, call, PaymentRead.NOT_READ, 0, send -> "request");
+        new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
+                .review(fence, ReviewReason.OUTCOME_UNKNOWN);
+        sendsWereBegun(jobId, "2 HOUR");
+    }
+
+    void sendsWereBegun(long jobId, String ago) {
+        sql.sql("UPDATE refund_attempts SET called_at = UTC_TIMESTAMP(6) - INTERVAL " + ago
+                        + " WHERE kind = 'send' AND called_at IS NOT NULL AND job_id = ?")
+                .param(jobId)
+                .update();
+        sql.sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) - INTERVAL " + ago + " WHERE id = ?")
+                .param(jobId)
+                .update();
+    }
+
+    long job(String key) {
+        return sql.sql("SELECT id FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(Long.class)
+                .single();
+    }
+
+    String state(String key) {
+        return sql.sql("SELECT state FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+    }
+
+    String providerKey(String key) {
+        return sql.sql("SELECT provider_key FROM refund_jobs WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .single();
+    }
+
+    String lastActor(String key) {
+        return sql.sql("SELECT actor FROM refund_transitions WHERE job_id = ? ORDER BY id DESC LIMIT 1")
+                .param(job(key))
+                .query(String.class)
+                .single();
+    }
+
+    @Override
+    public void close() {
+        context.close();
+        pool.close();
+    }
+}

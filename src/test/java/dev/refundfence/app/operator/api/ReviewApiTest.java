@@ -1,0 +1,381 @@
+package dev.refundfence.app.operator.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
+import dev.refundfence.core.NextAction;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Every resolution and refusal of the review API, over HTTP on a real database, without Temporal. */
+@Tag("service")
+class ReviewApiTest {
+
+    private static final String ID = "\"provider_refund_id\":\"pr-%s\"";
+
+    private static ReviewApiFixture fixture;
+
+    @BeforeAll
+    static void open() {
+        fixture = new ReviewApiFixture();
+    }
+
+    @AfterAll
+    static void close() {
+        fixture.close();
+    }
+
+    private static Response confirm(String operator, String key) {
+        return confirm(operator, key, fixture.as(operator).version(key));
+    }
+
+    private static Response confirm(String operator, String key, String version) {
+        return fixture.as(operator).resolveSeen(key, version, "confirm_succeeded", ID.formatted(key));
+    }
+
+    @Test
+    void money_given_back_another_way_needs_two_people_below_the_limit_too() {
+        String key = fixture.lookedUp(500, "TWD");
+
+        Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
+
+        assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("Bob").approve(proposed.id(), "close 5.00 TWD").brief())
+                .isEqualTo("200 applied");
+        assertThat(fixture.as("Bob")
+                        .refund(key)
+                        .body()
+                        .at("/refund/failure_code")
+                        .asString())
+                .isEqualTo("paid_another_way");
+    }
+
+    @Test
+    void review_is_listed_and_shown_with_what_a_resolution_needs() {
+        String key = fixture.lookedUp(900, "TWD");
+
+        Response shown = fixture.as("vera").get("/operator/v1/refunds/desk-shop/" + key);
+        Response listed =
+                fixture.as("vera").get("/operator/v1/reviews?reason=outcome_unknown&provider=ledger&limit=500");
+
+        assertThat(listed.status()).isEqualTo(200);
+        assertThat(listed.body().path("items").toString())
+                .contains("\"operation_key\":\"" + key + "\"", "\"amount_minor\":900", "\"age_seconds\":");
+        assertThat(listed.body().path("items").toString())
+                .contains(
+                        "\"payment_id\":\"pay-" + key + "\"",
+                        "\"version\":" + shown.body().required("version"));
+        assertThat(shown.body().path("claims").toString()).contains("\"kind\":\"send\"");
+        assertThat(shown.body().path("transitions").toString()).contains("\"to_state\":\"manual_review\"");
+    }
+
+    @Test
+    void pages_follow_each_other_by_their_cursor() {
+        fixture.lookedUp(1, "TWD");
+        fixture.lookedUp(2, "TWD");
+        Response first = fixture.as("vera").get("/operator/v1/reviews?limit=1");
+        String cursor = first.body().path("next_cursor").asString();
+
+        Response second = fixture.as("vera").get("/operator/v1/reviews?limit=1&cursor=" + cursor);
+
+        assertThat(second.body().path("items")).hasSize(1);
+        assertThat(second.body().path("items")).isNotEqualTo(first.body().path("items"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"limit=0", "limit=501", "limit=x", "cursor=x", "cursor=2026-01-01T00:00:00Z"})
+    void bad_page_is_refused(String query) {
+        assertThat(fixture.as("vera").get("/operator/v1/reviews?" + query).brief())
+                .isEqualTo("400 parameter_invalid");
+    }
+
+    @Test
+    void nobody_gets_in_without_the_right_password_and_other_paths_ask_for_none() {
+        Response wrong = new OperatorHttpClient(fixture.port(), "ann", "wrong").get("/operator/v1/reviews");
+
+        assertThat(wrong.brief()).isEqualTo("401 credentials_invalid");
+        assertThat(wrong.raw().headers().firstValue("WWW-Authenticate")).hasValue("Basic realm=\"refunds operators\"");
+        assertThat(wrong.raw().headers().firstValue("Set-Cookie")).isEmpty();
+        OperatorHttpClient nobody = new OperatorHttpClient(fixture.port(), "", "");
+        assertThat(nobody.get("/operator/v1/reviews").status()).isEqualTo(401);
+        assertThat(nobody.get("/operator/v1/nothing").status()).isEqualTo(401);
+        assertThat(nobody.get("/webhooks/ledger").status()).isEqualTo(404);
+        assertThat(nobody.post("/v1/refunds", "{}").status()).isEqualTo(404);
+    }
+
+    @Test
+    void viewer_looks_and_neither_proposes_nor_approves() {
+        String key = fixture.lookedUp(900, "TWD");
+
+        assertThat(fixture.as("vera").resolve(key, "look_up_again").brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.as("vera").approve(1, "none").brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void what_is_not_there_is_not_found() {
+        assertThat(fixture.as("ann").resolve("nobody-knows", "look_up_again").brief())
+                .isEqualTo("404 not_found");
+        assertThat(fixture.as("ann")
+                        .get("/operator/v1/refunds/desk-shop/nobody-knows")
+                        .brief())
+                .isEqualTo("404 not_found");
+        assertThat(fixture.as("ann").approve(999_999, "none").brief()).isEqualTo("404 not_found");
+    }
+
+    @Test
+    void unknown_path_and_wrong_method_have_codes_too() {
+        Response wrongMethod = fixture.as("bob").get("/operator/v1/resolutions/1/approve");
+
+        assertThat(fixture.as("vera").get("/operator/v1/nothing").brief()).isEqualTo("404 not_found");
+        assertThat(wrongMethod.brief()).isEqualTo("405 method_not_allowed");
+        assertThat(wrongMethod.raw().headers().firstValue("Allow")).hasValue("POST");
+        assertThat(new OperatorHttpClient(fixture.port(), "", "")
+                        .get("/webhooks/ledger")
+                        .brief())
+                .isEqualTo("404 not_found");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '~',
+            value = {
+                "\"evidence\":\"\"|\"reason\":\"r\"|\"provider_refund_id\":\"p\"|422 evidence_missing",
+                "\"evidence\":null|\"reason\":\"r\"|\"provider_refund_id\":\"p\"|422 evidence_missing",
+                "\"evidence\":\"e\"|\"reason\":\" \"|\"provider_refund_id\":\"p\"|422 reason_missing",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":5|422 provider_refund_id_missing",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"provider_refund_id\":\"p\\n\"|400 body_invalid",
+                "\"evidence\":\"e\"|\"moved_minor\":0|\"provider_refund_id\":\"p\"|422 moved_minor_invalid",
+                "\"evidence\":\"e\"|\"actor\":\"bob\"|\"provider_refund_id\":\"p\"|400 body_invalid",
+                "\"evidence\":\"e\"|\"evidence\":\"e\"|\"provider_refund_id\":\"p\"|400 body_invalid",
+                "\"evidence\":7|\"reason\":\"r\"|\"provider_refund_id\":\"p\"|400 body_invalid",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":\"5\"|400 body_invalid",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
+            })
+    void incomplete_or_loose_body_is_refused_by_name(String one, String two, String three, String refusal) {
+        String key = fixture.lookedUp(900, "TWD");
+        String body = "{\"resolution\":\"confirm_succeeded\",\"version\":\"%s\",%s,%s,%s}"
+                .formatted(fixture.as("ann").version(key), one, two, three);
+
+        assertThat(fixture.as("ann")
+                        .post("/operator/v1/reviews/desk-shop/" + key + "/resolutions", body)
+                        .brief())
+                .isEqualTo(refusal);
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void long_reference_is_bounded_and_a_long_body_is_not_read() {
+        String key = fixture.lookedUp(900, "TWD");
+        String path = "/operator/v1/reviews/desk-shop/" + key + "/resolutions";
+        String body = "{\"resolution\":\"look_up_again\",\"version\":\""
+                + fixture.as("ann").version(key) + "\",\"reason\":\"r\",\"evidence\":\"%s\"}";
+
+        assertThat(fixture.as("ann").post(path, body.formatted("k".repeat(501))).brief())
+                .isEqualTo("422 evidence_too_long");
+        assertThat(fixture.as("ann")
+                        .post(path, body.formatted("k".repeat(70_000)))
+                        .brief())
+                .isEqualTo("413 body_too_large");
+        assertThat(fixture.as("ann").post(path, body.formatted("k".repeat(500))).brief())
+                .isEqualTo("201 applied");
+    }
+
+    @Test
+    void booking_of_a_small_proven_amount_needs_one_person_and_is_recorded_with_the_name() {
+        String key = fixture.lookedUp(1000, "TWD");
+        fixture.paidInReview(key, 1000);
+
+        assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
+
+        assertThat(fixture.state(key)).isEqualTo("succeeded");
+        assertThat(fixture.lastActor(key)).isEqualTo("ann");
+    }
+
+    @Test
+    void nothing_moved_fails_the_refund_and_look_up_again_needs_nobody_else_whatever_the_amount() {
+        String small = fixture.lookedUp(10, "TWD");
+        String large = fixture.lookedUp(1_000_000, "TWD");
+
+        assertThat(fixture.as("ann").resolve(small, "confirm_nothing_moved").brief())
+                .isEqualTo("201 applied");
+        assertThat(fixture.as("ann").resolve(large, "look_up_again").brief()).isEqualTo("201 applied");
+
+        assertThat(fixture.state(small)).isEqualTo("failed");
+        assertThat(fixture.state(large)).isEqualTo("ready");
+    }
+
+    @Test
+    void above_the_limit_in_a_currency_without_one_and_without_proof_a_second_person_is_asked() {
+        String large = fixture.lookedUp(1001, "TWD");
+        String other = fixture.lookedUp(1, "EUR");
+        String unproven = fixture.lookedUp(10, "TWD");
+        fixture.paidInReview(large, 1001);
+
+        assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
+                .isEqualTo("201 awaiting_approval");
+        assertThat(confirm("ann", unproven).brief()).isEqualTo("201 awaiting_approval");
+        assertThat(Stream.of(large, other, unproven).map(fixture::state)).containsOnly("manual_review");
+    }
+
+    @Test
+    void resend_always_needs_another_operator_and_names_are_case_insensitive() {
+        String key = fixture.lookedUp(1, "TWD");
+        Response proposed = fixture.as("ann").resolve(key, "send_again");
+
+        assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
+        assertThat(fixture.as("ann").get(proposed.location()).body().findValuesAsString("operation_key"))
+                .containsExactly(key);
+        assertThat(fixture.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("403 own_resolution");
+        assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("403 own_resolution");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
+
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("200 applied");
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+                .isEqualTo("200 applied");
+        assertThat(fixture.state(key)).isEqualTo("ready");
+        assertThat(fixture.lastActor(key)).isEqualTo("ann, approved by Bob");
+    }
+
+    @Test
+    void the_same_request_again_has_the_same_answer_and_is_one_resolution() {
+        String alone = fixture.lookedUp(5, "TWD");
+        String both = fixture.lookedUp(5000, "TWD");
+
+        fixture.paidInReview(alone, 5);
+        for (String key : List.of(alone, both)) {
+            String seen = fixture.as("ann").version(key);
+            assertThat(confirm("ann", key, seen).body())
+                    .isEqualTo(confirm("ann", key, seen).body());
+        }
+
+        assertThat(resolutions(alone)).isEqualTo(1);
+        assertThat(resolutions(both)).isEqualTo(1);
+    }
+
+    @Test
+    void of_two_operators_at_once_one_wins_and_the_other_looks_again() {
+        String key = fixture.lookedUp(5, "TWD");
+        String seen = fixture.as("ann").version(key);
+
+        List<String> response = Stream.of(
+                        CompletableFuture.supplyAsync(() -> fixture.as("ann").resolveSeen(key, seen, "look_up_again")),
+                        CompletableFuture.supplyAsync(
+                                () -> fixture.as("bob").resolveSeen(key, seen, "confirm_nothing_moved")))
+                .toList()
+                .stream()
+                .map(CompletableFuture::join)
+                .map(Response::brief)
+                .toList();
+
+        assertThat(response).containsExactlyInAnyOrder("201 applied", "409 review_changed");
+    }
+
+    @Test
+    void resolution_and_approval_of_what_moved_on_are_refused() {
+        String key = fixture.lookedUp(5000, "TWD");
+        long proposed = confirm("ann", key).id();
+        String seen = fixture.as("bob").version(key);
+        fixture.as("ann").resolve(key, "look_up_again");
+        fixture.toReview(fixture.job(key), NextAction.RECONCILE);
+
+        assertThat(fixture.as("bob").approve(proposed, "book 50.00 TWD").brief())
+                .isEqualTo("409 review_changed");
+        assertThat(fixture.as("bob").resolveSeen(key, seen, "look_up_again").brief())
+                .isEqualTo("409 review_changed");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
+    }
+
+    @Test
+    void as_long_as_a_send_may_arrive_and_once_the_key_is_old_there_is_no_release() {
+        String early = fixture.lookedUp(5, "TWD");
+        fixture.sendsWereBegun(fixture.job(early), "1 SECOND");
+        String old = fixture.lookedUp(5, "TWD");
+        fixture.sendsWereBegun(fixture.job(old), "3700 DAY");
+
+        Response tooEarly = fixture.as("ann").resolve(early, "confirm_nothing_moved");
+
+        assertThat(tooEarly.brief()).isEqualTo("409 too_early");
+        assertThat(tooEarly.raw().headers().firstValue("Retry-After")).isPresent();
+        assertThat(fixture.as("ann").resolve(old, "send_again").brief()).isEqualTo("409 key_too_old");
+    }
+
+    @Test
+    void provider_refund_of_another_refund_is_not_taken() {
+        String mine = fixture.lookedUp(5, "TWD");
+        String other = fixture.lookedUp(5, "TWD");
+        fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.05 TWD");
+
+        assertThat(fixture.as("ann")
+                        .resolve(other, "confirm_succeeded", ID.formatted(mine))
+                        .brief())
+                .isEqualTo("409 provider_refund_id_taken");
+    }
+
+    @Test
+    void approval_is_of_the_newest_proposal_and_of_the_effect_that_was_shown() {
+        String key = fixture.lookedUp(5000, "TWD");
+        OperatorHttpClient bob = fixture.as("bob");
+        long seen = confirm("ann", key).id();
+        String effect = bob.get("/operator/v1/refunds/desk-shop/" + key)
+                .body()
+                .at("/resolutions/0/effect")
+                .asString();
+        long swapped = fixture.as("ann")
+                .resolve(key, "confirm_succeeded", ID.formatted(key), "\"moved_minor\":1")
+                .id();
+
+        assertThat(effect).isEqualTo("book 50.00 TWD");
+        assertThat(bob.approve(seen, effect).brief()).isEqualTo("409 review_changed");
+        assertThat(bob.approve(swapped, effect).brief()).isEqualTo("409 review_changed");
+        assertThat(bob.post("/operator/v1/resolutions/" + swapped + "/approve", "{}")
+                        .brief())
+                .isEqualTo("400 body_invalid");
+        assertThat(fixture.state(key)).isEqualTo("manual_review");
+
+        assertThat(bob.approve(confirm("ann", key).id(), effect).brief()).isEqualTo("200 applied");
+    }
+
+    private static long resolutions(String key) {
+        return fixture.sql
+                .sql("SELECT COUNT(*) FROM review_resolutions WHERE job_id = ?")
+                .param(fixture.job(key))
+                .query(Long.class)
+                .single();
+    }
+
+    @Test
+    void another_currency_needs_two_people_however_small_the_amount() {
+        String key = fixture.lookedUp(1, "TWD");
+        assertThat(fixture.as("ann")
+                        .resolve(
+                                key,
+                                "confirm_succeeded",
+                                ID.formatted(key),
+                                "\"moved_minor\":1,\"moved_currency\":\"KWD\"")
+                        .brief())
+                .isEqualTo("201 awaiting_approval");
+    }
+
+    @Test
+    void viewer_dismisses_no_orphan() {
+        String body = "{\"ids\":[999999],\"reason\":\"seen\"}";
+        assertThat(fixture.as("vera").post("/operator/v1/orphans/dismiss", body).brief())
+                .isEqualTo("403 role_missing");
+        assertThat(fixture.as("ann").post("/operator/v1/orphans/dismiss", body).status())
+                .isEqualTo(200);
+    }
+}

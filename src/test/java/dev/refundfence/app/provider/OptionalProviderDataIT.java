@@ -1,0 +1,216 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.StalledWorker;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** A refund does not depend on what a provider gives only for some payments: PayPal's order, and the gwsr in ECPay's record. */
+@EndToEndTest
+@Tag("slow")
+class OptionalProviderDataIT {
+
+    private static final String CALLER = "others";
+    private static final AtomicLong PAYMENTS = new AtomicLong(72_000);
+    private static final FakePayPal PAYPAL = (FakePayPal) SharedStack.OTHERS.get("paypal");
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    @AutoClose
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    @Autowired
+    private RefundIntake intake;
+
+    @Autowired
+    private Claims claims;
+
+    @Test
+    void a_dashboard_refund_of_a_subscription_is_shown_in_the_review_of_the_same_amount() throws InterruptedException {
+        String sale = subscription();
+        SHOP.awaitState(ask(sale, 1_000), "succeeded");
+        PAYPAL.refundInDashboard(sale, 3_000);
+        assertThat(deliver(PAYPAL.events().getLast())).isEqualTo(204);
+
+        String same = ask(sale, 3_000);
+
+        SHOP.awaitState(same, "manual_review");
+        assertThat(SHOP.stateAndReason(same)).endsWith("refunded_outside");
+        assertThat(outsideOutflows(sale)).containsExactly("refund confirmed 3000");
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L);
+    }
+
+    @Test
+    void a_total_that_equals_our_records_lets_further_refunds_of_a_subscription_go() {
+        String sale = subscription();
+
+        for (long minor : List.of(1_000L, 3_000L, 500L)) {
+            SHOP.awaitState(ask(sale, minor), "succeeded");
+        }
+
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L, 500L);
+        assertThat(outsideOutflows(sale)).isEmpty();
+    }
+
+    @Test
+    void concurrent_refunds_of_a_subscription_explain_each_others_totals() {
+        String sale = subscription();
+
+        List<String> refunds = Stream.of(100L, 200L, 300L, 400L)
+                .parallel()
+                .map(minor -> ask(sale, minor))
+                .toList();
+
+        refunds.forEach(refund -> SHOP.awaitState(refund, "succeeded"));
+        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactlyInAnyOrder(100L, 200L, 300L, 400L);
+    }
+
+    @Test
+    void a_total_above_our_records_opens_a_case_until_the_missing_refund_is_reported() throws InterruptedException {
+        String sale = subscription();
+        SHOP.awaitState(ask(sale, 1_000), "succeeded");
+        PAYPAL.refundInDashboard(sale, 2_000);
+        String lateEvent = PAYPAL.events().getLast();
+
+        String second = ask(sale, 3_000);
+        SHOP.awaitState(second, "succeeded");
+        SHOP.await("a read of the payment", second, () -> isReadAfterItsHint(sale));
+
+        assertThat(outsideOutflows(sale)).containsExactly("unexplained reported 2000");
+        assertThat(paymentAtTheOperatorApi(sale)).contains("hint_unproven");
+
+        assertThat(deliver(lateEvent)).isEqualTo(204);
+        SHOP.await("the explanation", second, () -> outsideOutflows(sale).equals(List.of("refund confirmed 2000")));
+        assertThat(paymentAtTheOperatorApi(sale)).doesNotContain("hint_unproven");
+    }
+
+    @Test
+    void a_takeover_before_the_send_goes_on_although_no_look_up_can_answer() {
+        String sale = claimedByAStalledWorker();
+
+        SHOP.updates
+                .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6), wake_at = NULL"
+                        + " WHERE caller = ? AND operation_key = ?")
+                .params(CALLER, sale)
+                .update();
+
+        SHOP.awaitState(sale, "succeeded");
+        assertThat(lookUpNotes(sale)).singleElement().asString().contains("the capture has no order");
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
+    }
+
+    @Test
+    void a_lost_request_is_repeated_under_its_key_where_no_look_up_can_answer() {
+        String sale = subscription();
+        PAYPAL.injectFaults(sale, FakeProvider.Fault.REQUEST_IS_LOST);
+
+        String refund = ask(sale, 3_000);
+
+        SHOP.awaitState(refund, "succeeded");
+        assertThat(lookUpNotes(refund)).singleElement().asString().contains("the capture has no order");
+        assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
+    }
+
+    @Test
+    void an_ecpay_order_whose_record_has_no_gwsr_is_refunded() {
+        FakeProvider ecpay = SharedStack.OTHERS.get("ecpay");
+        String id = ecpay.paymentId(PAYMENTS.incrementAndGet());
+        ecpay.capture(id, 100_000, "TWD");
+        SHOP.register(
+                "no-gwsr",
+                new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), id),
+                new Money(100_000, "TWD"));
+
+        SHOP.refunds().request(new NewRefund("no-gwsr", "no-gwsr", new Money(30_000, "TWD")));
+
+        SHOP.awaitState("no-gwsr", "succeeded");
+        assertThat(ecpay.paidOrPendingAmounts(id)).containsExactly(30_000L);
+    }
+
+    /** A payment of 90.00 EUR without an order, registered under PayPal's id. */
+    private static String subscription() {
+        String sale = PAYPAL.paymentId(PAYMENTS.incrementAndGet());
+        PAYPAL.captureSubscriptionPayment(sale, 9_000, "EUR");
+        SHOP.register(
+                sale,
+                new Payment.ProviderRef("paypal", PAYPAL.settings().get("account"), sale),
+                new Money(9_000, "EUR"));
+        return sale;
+    }
+
+    /** Returns the refund's operation key. */
+    private static String ask(String sale, long minor) {
+        String key = sale + "-" + minor;
+        SHOP.refunds().request(new NewRefund(key, sale, new Money(minor, "EUR")));
+        return key;
+    }
+
+    /** Returns the name of both the payment and its refund. */
+    private String claimedByAStalledWorker() {
+        String sale = subscription();
+        new StalledWorker(intake, claims).acceptAndClaim(CALLER, sale, sale, new Money(3_000, "EUR"));
+        return sale;
+    }
+
+    private static int deliver(String event) throws InterruptedException {
+        return PAYPAL.signedWebhook(event)
+                .postTo(HTTP, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/paypal"));
+    }
+
+    private static String paymentAtTheOperatorApi(String sale) {
+        return OPERATORS.get("/payments/" + CALLER + "/" + sale).body().toString();
+    }
+
+    /** The outflows that count and pay no refund of ours. */
+    private static List<String> outsideOutflows(String sale) {
+        return SHOP.updates
+                .sql("SELECT CONCAT_WS(' ', kind, state, amount_minor) FROM outflows"
+                        + " WHERE caller = ? AND payment_id = ? AND job_id IS NULL AND state <> 'reversed'")
+                .params(CALLER, sale)
+                .query(String.class)
+                .list();
+    }
+
+    private static boolean isReadAfterItsHint(String sale) {
+        return SHOP.updates
+                        .sql(
+                                "SELECT COUNT(*) FROM outflows WHERE caller = ? AND payment_id = ? AND kind = 'unexplained'"
+                                        + " AND (attempt > 3 OR state = 'reversed')")
+                        .params(CALLER, sale)
+                        .query(Long.class)
+                        .single()
+                > 0;
+    }
+
+    private static List<String> lookUpNotes(String key) {
+        return SHOP.updates
+                .sql("SELECT a.detail FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                        + " WHERE j.caller = ? AND j.operation_key = ? AND a.kind = 'reconcile'")
+                .params(CALLER, key)
+                .query(String.class)
+                .list();
+    }
+}

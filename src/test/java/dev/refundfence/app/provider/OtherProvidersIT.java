@@ -1,0 +1,414 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.Webhook;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What Adyen, PayPal and Mollie ask of the engine, through the running application. The fakes judge, and webhooks are sent by hand. */
+@EndToEndTest
+@Tag("slow")
+class OtherProvidersIT {
+
+    private static final String CALLER = "others";
+    private static final AtomicLong PAYMENTS = new AtomicLong();
+
+    private static Shop shop;
+    private static HttpClient http;
+
+    /** A payment of 100.00 EUR, and its first refund, which has its name. */
+    private record Scene(String provider, String name, String id) {
+
+        static Scene at(String provider, String name) {
+            FakeProvider fake = SharedStack.OTHERS.get(provider);
+            var scene = new Scene(provider, name, fake.paymentId(PAYMENTS.incrementAndGet()));
+            fake.capture(scene.id, 10_000, "EUR");
+            shop.register(
+                    name,
+                    new Payment.ProviderRef(provider, fake.settings().get("account"), scene.id),
+                    new Money(10_000, "EUR"));
+            return scene;
+        }
+
+        FakeProvider fake() {
+            return SharedStack.OTHERS.get(provider);
+        }
+
+        Acceptance ask(String key) {
+            return shop.refunds().request(new NewRefund(key, name, new Money(3_000, "EUR")));
+        }
+
+        String lastEvent() {
+            return fake().events().getLast();
+        }
+
+        void tell(String event) throws InterruptedException {
+            assertThat(post(fake().signedWebhook(event))).isBetween(200, 204);
+        }
+
+        int post(Webhook webhook) throws InterruptedException {
+            return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
+        }
+
+        /** The payment's outflows, each as its kind and state. */
+        List<String> outflows() {
+            return shop.updates
+                    .sql("SELECT CONCAT(kind, ' ', state) FROM outflows WHERE caller = ? AND payment_id = ?")
+                    .params(CALLER, name)
+                    .query(String.class)
+                    .list();
+        }
+
+        /** What left the payment besides its refunds. */
+        long outside() {
+            return shop.updates
+                    .sql("SELECT outside_minor FROM payments WHERE caller = ? AND payment_id = ?")
+                    .params(CALLER, name)
+                    .query(Long.class)
+                    .single();
+        }
+    }
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.at(SharedStack.STACK, CALLER);
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+        http.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    void at_adyen_the_resend_is_the_question(FakeProvider.Fault fault) throws InterruptedException {
+        Scene scene = Scene.at("adyen", "asks-" + fault);
+        scene.fake().injectFaults(scene.id, fault);
+
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        scene.tell(scene.lastEvent());
+
+        shop.awaitState(scene.name, "succeeded");
+        assertThat(shop.attempts(scene.name)).startsWith("send unknown");
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).containsExactly(3_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"in-order", "reversed", "both-unread"})
+    void at_adyen_a_success_and_its_failure_end_alike_in_any_order(String order) throws InterruptedException {
+        Scene scene = Scene.at("adyen", order);
+        scene.ask(order);
+        shop.awaitAttempt(order, "send pending");
+        String success = scene.lastEvent();
+        scene.fake().failAllRefunds(scene.id);
+        String failure = scene.lastEvent();
+
+        if (order.equals("both-unread")) {
+            scene.tell(
+                    success.substring(0, success.lastIndexOf(']')) + "," + failure.substring(failure.indexOf('[') + 1));
+        } else {
+            scene.tell(order.equals("in-order") ? success : failure);
+            shop.awaitState(order, order.equals("in-order") ? "succeeded" : "failed");
+            scene.tell(order.equals("in-order") ? failure : success);
+        }
+
+        shop.await("its end", order, () -> Set.of("failed", "returned").contains(shop.state(order)));
+        assertThat(shop.booked(order)).isEqualTo("0, reserved 0");
+        assertThat(scene.outside()).isZero();
+        assertThat(shop.events(order)).doesNotContain("refund.manual_review");
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    @Test
+    void at_adyen_a_rejected_refund_is_not_paid_again_unseen_because_adyen_may_pay_it_after_all()
+            throws InterruptedException {
+        Scene scene = Scene.at("adyen", "fixed");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        String success = scene.lastEvent();
+        scene.tell(success);
+        shop.awaitState(scene.name, "succeeded");
+        scene.fake().failAllRefunds(scene.id);
+        scene.tell(scene.lastEvent());
+        shop.awaitState(scene.name, "returned");
+
+        scene.ask("fixed-2");
+        String stopped = "SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
+                + " WHERE j.caller = ? AND j.operation_key = 'fixed-2' AND a.stop_reason = 'other_money_unconfirmed'";
+        shop.await(
+                "a stopped send",
+                "fixed-2",
+                () -> shop.updates.sql(stopped).param(CALLER).query(Long.class).single() > 0);
+        scene.tell(success.replace("\"reason\":\"\"", "\"reason\":\"Transaction Auto-recaptured\""));
+
+        assertThat(scene.outflows()).containsExactlyInAnyOrder("refund reversed", "refund confirmed");
+        awaitCaseOfTheRead(scene);
+        shop.await("its cancellation", "fixed-2", () -> shop.refunds().cancel("fixed-2") == Cancellation.CANCELLED);
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).isEmpty();
+    }
+
+    @Test
+    void at_adyen_a_rejection_before_the_registration_and_a_partial_win_stop_sends_too() throws InterruptedException {
+        var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
+        var early = new Scene("adyen", "early", adyen.paymentId(PAYMENTS.incrementAndGet()));
+        early.tell(adyen.signedEventJson("EARLY", early.id, "ShopECOM", "", "3000", "EUR", "REFUND_FAILED", "true"));
+        shop.register(
+                early.name, new Payment.ProviderRef("adyen", "ShopECOM/test", early.id), new Money(10_000, "EUR"));
+        Scene partly = Scene.at("adyen", "partly");
+        partly.tell(adyen.signedEventJson("PARTLY", partly.id, "ShopECOM", "", "4000", "EUR", "CHARGEBACK", "true"));
+        partly.tell(aMinuteLater(adyen.signedEventJson(
+                "PARTLY", partly.id, "ShopECOM", "", "1000", "EUR", "CHARGEBACK_REVERSED", "true")));
+
+        List.of(early, partly).forEach(OtherProvidersIT::awaitCaseOfTheRead);
+    }
+
+    @Test
+    void at_adyen_a_success_that_is_dated_after_the_failure_stops_sends() throws InterruptedException {
+        var adyen = (FakeAdyen) SharedStack.OTHERS.get("adyen");
+        Scene scene = Scene.at("adyen", "after-all");
+        scene.tell(adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "false"));
+        assertThat(scene.outflows()).containsExactly("refund reversed");
+
+        scene.tell(aMinuteLater(
+                adyen.signedEventJson("AFTERALL", scene.id, "ShopECOM", "", "3000", "EUR", "REFUND", "true")));
+
+        awaitCaseOfTheRead(scene);
+    }
+
+    /** Adyen cannot be read, so a report that asks for a read stops the payment's sends until operators have looked. */
+    private static void awaitCaseOfTheRead(Scene scene) {
+        String cases = "SELECT COUNT(*) FROM cases WHERE caller = ? AND payment_id = ? AND reason = 'payment_unread'";
+        shop.await(
+                "its case",
+                scene.name,
+                () -> shop.updates
+                                .sql(cases)
+                                .params(CALLER, scene.name)
+                                .query(Long.class)
+                                .single()
+                        == 1);
+    }
+
+    /** Adyen dates its events to the second, and does not sign the date. */
+    private static String aMinuteLater(String event) {
+        return event.replaceFirst(
+                "(?<=\"eventDate\":\")[^\"]*", Instant.now().plusSeconds(60).toString());
+    }
+
+    @Test
+    void at_paypal_no_earlier_refund_or_won_dispute_explains_money_that_a_bank_has_taken_back()
+            throws InterruptedException {
+        Scene scene = Scene.at("paypal", "taken");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+
+        String reversal = scene.lastEvent().replace("CAPTURE.REFUNDED", "CAPTURE.REVERSED");
+        scene.fake().dispute(scene.id, "CANCELED_BY_BUYER");
+        scene.tell(reversal);
+        String lookedUp =
+                "SELECT MAX(attempt) FROM outflows WHERE caller = ? AND payment_id = 'taken' AND kind = 'unexplained'";
+        shop.await(
+                "two reads",
+                scene.name,
+                () -> shop.updates.sql(lookedUp).param(CALLER).query(Long.class).single() > 1);
+        assertThat(scene.outflows()).contains("unexplained reported");
+
+        scene.fake().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        shop.await("its explanation", scene.name, () -> scene.outflows().contains("unexplained reversed"));
+    }
+
+    @Test
+    void at_adyen_a_reversal_under_another_reference_returns_the_refund() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "reversal");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        scene.tell(scene.lastEvent());
+        shop.awaitState(scene.name, "succeeded");
+        String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
+                .value();
+
+        scene.tell(((FakeAdyen) scene.fake())
+                .signedEventJson(
+                        "ANOTHERREFERENCE", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+
+        shop.awaitState(scene.name, "returned");
+        assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 0");
+        assertThat(readRequests(scene)).isZero();
+    }
+
+    @Test
+    void at_adyen_a_reversal_under_a_key_that_a_failover_has_lost_stops_the_payment() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "lost-key");
+        String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
+                .value();
+
+        scene.tell(((FakeAdyen) scene.fake())
+                .signedEventJson(
+                        "AREFERENCEOFITSOWN", scene.id, "ShopECOM", key, "3000", "EUR", "REFUNDED_REVERSED", "true"));
+
+        assertThat(readRequests(scene)).isOne();
+    }
+
+    private long readRequests(Scene scene) {
+        return shop.updates
+                .sql("SELECT COUNT(*) FROM read_requests WHERE provider_payment_id = ?")
+                .param(scene.id)
+                .query(Long.class)
+                .single();
+    }
+
+    @Test
+    void at_adyen_webhooks_alone_settle_a_refund_from_the_dashboard() throws InterruptedException {
+        Scene scene = Scene.at("adyen", "by-hand");
+
+        scene.fake().refundInDashboard(scene.id, 2_000);
+        scene.tell(scene.lastEvent());
+        assertThat(scene.outside()).isEqualTo(2_000);
+
+        scene.fake().failAllRefunds(scene.id);
+        scene.tell(scene.lastEvent());
+        assertThat(scene.outside()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"012", "210", "120", "201"})
+    void at_adyen_a_second_chargeback_that_names_no_payment_counts_in_any_order(String order)
+            throws InterruptedException {
+        Scene scene = Scene.at("adyen", "chargeback-" + order);
+        List<String> events = new ArrayList<>();
+        for (String code : List.of("CHARGEBACK", "CHARGEBACK_REVERSED", "SECOND_CHARGEBACK")) {
+            scene.fake().dispute(scene.id, code);
+            events.add(scene.lastEvent());
+        }
+
+        for (char index : order.toCharArray()) {
+            scene.tell(events.get(index - '0'));
+        }
+
+        assertThat(scene.outside()).isEqualTo(10_000);
+        assertThat(scene.ask(scene.name)).isNotInstanceOf(Acceptance.Accepted.class);
+    }
+
+    @Test
+    void at_paypal_a_forged_body_under_a_genuine_signature_moves_nothing() throws InterruptedException {
+        Scene scene = Scene.at("paypal", "forged");
+        scene.fake().setInitialStatus(scene.id, "PENDING");
+        scene.ask(scene.name);
+        shop.awaitAttempt(scene.name, "send pending");
+        Webhook genuine = scene.fake().signedWebhook(scene.lastEvent());
+        String paid = genuine.body().replace("PENDING", "COMPLETED");
+
+        for (String lie : List.of(paid, paid.replace("COMPLETED", "FAILED"))) {
+            assertThat(scene.post(new Webhook(genuine.headers(), Checksums.fitted(lie, genuine.body()))))
+                    .isEqualTo(204);
+        }
+        int lookUps = shop.attempts(scene.name).size();
+        shop.await(
+                "two more look-ups", scene.name, () -> shop.attempts(scene.name).size() > lookUps + 1);
+
+        assertThat(shop.booked(scene.name)).isEqualTo("0, reserved 3000");
+        assertThat(scene.outside()).isZero();
+        scene.fake().setStatusOfAllRefunds(scene.id, "COMPLETED");
+        shop.awaitState(scene.name, "succeeded");
+    }
+
+    @Test
+    void at_paypal_an_expired_token_is_renewed_and_a_dispute_is_read() throws InterruptedException {
+        Scene scene = Scene.at("paypal", "token");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+        scene.fake().advanceClock(Duration.ofHours(10));
+        scene.ask("token-2");
+        shop.awaitState("token-2", "succeeded");
+
+        scene.fake().dispute(scene.id, "RESOLVED_BUYER_FAVOUR");
+        scene.tell(scene.lastEvent());
+
+        shop.await(
+                "the loss",
+                scene.name,
+                () -> shop.updates
+                        .sql("SELECT state FROM outflows WHERE reference = ?")
+                        .param("PP-" + scene.id)
+                        .query(String.class)
+                        .list()
+                        .equals(List.of("confirmed")));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"REQUEST_IS_LOST", "REPLY_IS_LOST"})
+    void at_mollie_a_worker_that_resumes_after_61_minutes_sends_nothing(FakeProvider.Fault fault) {
+        Scene scene = Scene.at("mollie", "late-" + fault);
+        FakeProvider mollie = scene.fake();
+        mollie.injectFaults(scene.id, fault);
+        mollie.onceBeforeNextReply(scene.id, () -> {
+            // The worst case: no list shows the refund, and Mollie has forgotten both the key and the duplicate.
+            mollie.emptyNextRefundLists(scene.id, Integer.MAX_VALUE);
+            mollie.advanceClock(Duration.ofMinutes(61));
+            shop.backdateSends(scene.name, "61 MINUTE");
+        });
+
+        scene.ask(scene.name);
+
+        shop.awaitState(scene.name, "manual_review");
+        assertThat(shop.stateAndReason(scene.name)).endsWith("no_resend_guarantee");
+        assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
+        assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
+    }
+
+    @Test
+    void at_mollie_an_equal_refund_waits_an_hour_by_itself() {
+        Scene scene = Scene.at("mollie", "equal");
+        scene.ask(scene.name);
+        shop.awaitState(scene.name, "succeeded");
+
+        scene.ask("equal-2");
+
+        String due =
+                "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key = 'equal-2' AND state = 'ready'"
+                        + " AND next_action = 'send' AND next_run_at > UTC_TIMESTAMP() + INTERVAL 50 MINUTE";
+        shop.await(
+                "a wait of an hour",
+                "equal-2",
+                () -> shop.updates.sql(due).param(CALLER).query(Long.class).single() == 1);
+        scene.fake().advanceClock(Duration.ofHours(1));
+        shop.updates
+                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), not_before = NULL"
+                        + " WHERE caller = ? AND operation_key = 'equal-2'")
+                .param(CALLER)
+                .update();
+        shop.awaitState("equal-2", "succeeded");
+        assertThat(scene.fake().paidOrPendingAmounts(scene.id)).containsExactly(3_000L, 3_000L);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.refundfence.app.provider;
+
+import static dev.refundfence.app.support.RefusalScene.CALLER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.fake.FakeAdyen;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A provider's reason for a refusal is shown, and nobody pays in another way while it leaves the debt in doubt. */
+@EndToEndTest
+@Tag("slow")
+class RefusalReasonsIT {
+
+    private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
+    private static final String TRANSFER = "Record a payment by another way";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    private static DeskClient desk;
+
+    @BeforeAll
+    static void logIn() {
+        desk = RefusalScene.desk();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        refunded | Already fully refunded, no balance available for new requested refund | failed charge_already_refunded
+        reworded | <b>Nothing</b> remains                                                | manual_review refusal_unclear
+        """)
+    void no_transfer_is_offered_or_accepted_when_adyen_may_mean_that_the_customer_has_the_money(
+            String name, String reason, String state) throws InterruptedException {
+        RefusalScene scene = refusedByAdyen(name, reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk))
+                .doesNotContain("was not paid, because", TRANSFER)
+                .contains(reason, "the customer may have this money already");
+        assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
+                .isEqualTo("may_be_paid");
+        assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))
+                .contains(reason);
+        assertThat(SHOP.stateAndReason(name)).isEqualTo(state);
+        assertThat(SHOP.temporal
+                        .fetchHistory("refund/" + CALLER + "/" + name)
+                        .getHistory()
+                        .toString())
+                .doesNotContain(reason);
+    }
+
+    @Test
+    void a_transfer_is_offered_when_adyen_only_finds_the_refund_too_late() throws InterruptedException {
+        String reason = "The maximum period for this operation has expired";
+        RefusalScene scene = refusedByAdyen("late", reason);
+        scene.age("2 HOUR");
+
+        assertThat(scene.page(desk)).contains(reason, "was not paid, because", TRANSFER);
+    }
+
+    @Test
+    void a_new_code_of_stripe_is_doubt_until_two_operators_have_ended_the_refund() {
+        RefusalScene scene = RefusalScene.at(SHOP, "stripe", "new-code", 8_000);
+        SharedStack.STRIPE.refuseNext(scene.id(), "\"code\":\"a_new_code\",\"message\":\"Ask the bank.\"");
+        scene.ask();
+
+        assertThat(scene.awaitDecision()).isEqualTo("manual_review refusal_unclear");
+        assertThat(scene.page(desk)).contains("a_new_code", "Ask the bank.");
+        assertThat(OPERATORS
+                        .get("/refunds/" + CALLER + "/" + scene.name())
+                        .raw()
+                        .body())
+                .contains("\"detail\":\"a_new_code\",\"reason\":\"Ask the bank.\"");
+        assertThat(OPERATORS
+                        .propose(CALLER, scene.name(), "paid_another_way", "")
+                        .text("code"))
+                .isEqualTo("may_be_paid");
+
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+        assertThat(scene.page(desk)).contains(TRANSFER);
+    }
+
+    @Test
+    void a_reference_that_adyen_does_not_find_can_be_corrected_once_operators_have_ended_its_refund()
+            throws InterruptedException {
+        RefusalScene scene = refusedByAdyen("capture-reference", "Transaction not found");
+        String right = scene.fake().paymentId(7_199);
+        scene.fake().capture(right, 8_000, "EUR");
+        String path = "/v1/payments/" + scene.name() + "/correction";
+        String body = """
+            {"provider":"adyen","provider_payment_id":"%s","captured_minor":8000,"currency":"EUR"}""".formatted(right);
+        assertThat(RefusalScene.CLIENT.post(path, null, body).status()).isEqualTo(409);
+        scene.age("2 HOUR");
+        OPERATORS.approve(OPERATORS.propose(CALLER, scene.name(), "confirm_nothing_moved", ""), "release 80.00 EUR");
+
+        assertThat(RefusalScene.CLIENT.post(path, null, body).status()).isEqualTo(200);
+        String all = """
+            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(scene.name());
+        assertThat(RefusalScene.CLIENT
+                        .post("/v1/refunds", "right-reference", all)
+                        .status())
+                .isEqualTo(201);
+
+        new RefusalScene(SHOP, "adyen", "right-reference", right, 8_000, "EUR").deliverEvent(1);
+        SHOP.awaitState("right-reference", "succeeded");
+        assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
+        assertThat(scene.moved()).isEmpty();
+    }
+
+    private static RefusalScene refusedByAdyen(String name, String reason) throws InterruptedException {
+        RefusalScene scene = RefusalScene.at(SHOP, "adyen", name, 8_000);
+        ((FakeAdyen) scene.fake()).refuseNext(scene.id(), reason);
+        scene.ask();
+        scene.deliverEvent(1);
+        scene.awaitDecision();
+        return scene;
+    }
+}

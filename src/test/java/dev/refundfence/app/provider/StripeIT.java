@@ -1,0 +1,272 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.LostCommits;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeProvider.Fault;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** End-to-end refunds against {@link FakeStripe}. */
+@EndToEndTest
+class StripeIT {
+
+    private static final long AMOUNT = 1500;
+    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final String PAID_ONCE = "succeeded, moved [1500], booked 1500, reserved 0";
+
+    private static FakeStripe stripe;
+    private static Stack stack;
+    private static String caller;
+    private static Shop shop;
+    private static LostCommits lost;
+
+    @BeforeAll
+    static void start() {
+        stripe = SharedStack.STRIPE;
+        stack = SharedStack.STACK;
+        caller = stack.caller().caller();
+        shop = Shop.at(stack, caller);
+        lost = new LostCommits(stack.applicationSchema());
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @AfterEach
+    void our_books_never_contradict_themselves() {
+        lost.endDoubt();
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    @Test
+    void whatever_goes_wrong_on_the_way_each_refund_is_paid_once() {
+
+        // A wrong amount goes to review instead.
+        Fault[] all = EnumSet.complementOf(EnumSet.of(Fault.WRONG_AMOUNT)).toArray(Fault[]::new);
+        // Each fault occurs once first and once second. -Dstripe.shift=2 gives other pairs.
+        int shift = Integer.getInteger("stripe.shift", 1);
+        List<String> keys =
+                IntStream.range(0, all.length).mapToObj(i -> "troubled" + i).toList();
+        for (int i = 0; i < keys.size(); i++) {
+            takes(keys.get(i));
+            stripe.injectFaults("pi_" + keys.get(i), all[i], all[(i + shift) % all.length]);
+            asks(keys.get(i));
+        }
+
+        for (String key : keys) {
+            assertThat(end(key)).isEqualTo(PAID_ONCE);
+        }
+        System.out.println("asked " + keys.size() + " x 1500, moved "
+                + keys.stream()
+                        .flatMap(key -> stripe.paidOrPendingAmounts("pi_" + key).stream())
+                        .toList() + ", differences "
+                + shop.differences());
+    }
+
+    @Test
+    @Tag("slow")
+    void already_refunded_on_a_resend_is_our_own_refund_and_is_found() {
+        takes("resent");
+        stripe.injectFaults("pi_resent", Fault.REPLY_IS_LOST);
+        stripe.emptyNextRefundLists("pi_resent", 1);
+        stripe.onceBeforeNextReply("pi_resent", () -> forgetsKeyAndTotal("pi_resent"));
+        asks("resent");
+
+        assertThat(end("resent")).isEqualTo(PAID_ONCE);
+        // The refusal causes a read of the payment, which may prove the refund before its own look-up does.
+        assertThat(shop.attempts("resent"))
+                .startsWith("send unknown", "reconcile not_found", "send declined")
+                .filteredOn(StripeIT::isSend)
+                .containsExactly("send unknown", "send declined");
+    }
+
+    @Test
+    @Tag("slow")
+    void more_than_is_left_on_a_resend_is_our_own_refund_too() {
+        takes("most", AMOUNT + 500);
+        stripe.injectFaults("pi_most", Fault.REPLY_IS_LOST);
+        stripe.emptyNextRefundLists("pi_most", 1);
+        stripe.onceBeforeNextReply("pi_most", () -> forgetsKeyAndTotal("pi_most"));
+        asks("most");
+
+        assertThat(end("most")).isEqualTo(PAID_ONCE);
+        assertThat(shop.attempts("most")).filteredOn(StripeIT::isSend).endsWith("send declined");
+    }
+
+    // A claim that made no call is null.
+    private static boolean isSend(String attempt) {
+        return attempt != null && attempt.startsWith("send ");
+    }
+
+    // Otherwise the read before the resend would find the refund.
+    private void forgetsKeyAndTotal(String payment) {
+        stripe.forgetIdempotencyKeys();
+        stripe.hideAmountRefunded(payment);
+    }
+
+    @Test
+    @Tag("slow")
+    void the_read_before_a_resend_finds_our_own_refund_although_stripe_would_pay_it_again() {
+        takes("reread", 3 * AMOUNT);
+        stripe.injectFaults("pi_reread", Fault.REPLY_IS_LOST);
+        stripe.emptyNextRefundLists("pi_reread", 1);
+        stripe.onceBeforeNextReply("pi_reread", stripe::forgetIdempotencyKeys);
+        asks("reread");
+
+        assertThat(end("reread")).isEqualTo(PAID_ONCE);
+    }
+
+    /** The payment would cover a second refund, and the forgotten key would not prevent one. */
+    @Test
+    void a_refund_that_the_database_lost_is_found_when_its_caller_asks_again() {
+        takes("lost", 3 * AMOUNT);
+        asks("lost");
+        assertThat(end("lost")).isEqualTo(PAID_ONCE);
+        lost.deleteRefund(caller, "lost");
+        stripe.forgetIdempotencyKeys();
+        lost.adopt();
+
+        // Over HTTP, because through Temporal the caller would get the remembered result.
+        IntakeClient client =
+                new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());
+        assertThat(client.post("/v1/refunds", "lost", IntakeClient.refundBody("pay-lost", AMOUNT, "EUR"))
+                        .status())
+                .isEqualTo(201);
+
+        assertThat(end("lost")).isEqualTo(PAID_ONCE);
+        assertThat(shop.attempts("lost")).endsWith("reconcile succeeded");
+    }
+
+    @Test
+    void a_refusal_of_the_only_request_ends_the_refund() {
+        takes("refused");
+        stripe.refuseNext("pi_refused", "\"code\":\"amount_too_small\"");
+        asks("refused");
+
+        assertThat(end("refused")).isEqualTo("failed amount_too_small, moved [], booked 0, reserved 0");
+    }
+
+    @Test
+    void a_key_that_grew_old_before_the_decision_is_not_used_again() {
+        takes("old");
+        stripe.injectFaults("pi_old", Fault.REQUEST_IS_LOST);
+        stripe.onceBeforeNextReply(
+                "pi_old", () -> stripe.onceBeforeNextReply("pi_old", () -> shop.backdateSends("old", "1 DAY")));
+        asks("old");
+
+        shop.awaitState("old", "manual_review");
+        assertThat(standing("old")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
+        assertThat(shop.attempts("old")).containsExactly("send unknown", "reconcile not_found");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_key_that_grew_old_after_the_decision_is_not_used_again_either() {
+        takes("older");
+        stripe.injectFaults("pi_older", Fault.REQUEST_IS_LOST);
+        stripe.onceBeforeNextReply("pi_older", () -> shop.allowSendsTo("stripe", false));
+        asks("older");
+        shop.awaitAttempt("older", "reconcile not_found");
+        shop.backdateSends("older", "1 DAY");
+        shop.allowSendsTo("stripe", true);
+
+        shop.awaitState("older", "manual_review");
+        assertThat(standing("older")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
+        assertThat(shop.attempts("older")).doesNotContain("send succeeded");
+    }
+
+    @Test
+    void an_event_before_the_reply_and_the_same_one_again_change_nothing() {
+        takes("early");
+        stripe.onceBeforeNextReply(
+                "pi_early", () -> assertThat(tells("early", "evt_early")).isEqualTo(204));
+        asks("early");
+
+        assertThat(end("early")).isEqualTo(PAID_ONCE);
+        assertThat(tells("early", "evt_early")).isEqualTo(204);
+        assertThat(shop.evidence("early")).containsOnlyOnce("event succeeded");
+    }
+
+    @Test
+    void an_older_event_does_not_undo_a_success_and_a_later_failure_does() {
+        takes("bounced");
+        stripe.setInitialStatus("pi_bounced", "pending");
+        asks("bounced");
+        shop.awaitAttempt("bounced", "send pending");
+        String pending = stripe.latestRefundEventJson("evt_pending", "refund.created", "pi_bounced");
+        stripe.setStatusOfAllRefunds("pi_bounced", "succeeded");
+        assertThat(end("bounced")).isEqualTo(PAID_ONCE);
+
+        assertThat(post(pending)).isEqualTo(204);
+        assertThat(shop.state("bounced")).isEqualTo("succeeded");
+
+        stripe.setStatusOfAllRefunds("pi_bounced", "failed");
+        assertThat(tells("bounced", "evt_failed")).isEqualTo(204);
+        shop.awaitState("bounced", "returned");
+        assertThat(standing("bounced")).isEqualTo("returned failed, moved [], booked 0, reserved 0");
+    }
+
+    private static void takes(String key) {
+        takes(key, AMOUNT);
+    }
+
+    private static void takes(String key, long captured) {
+        stripe.capture("pi_" + key, captured, "eur");
+        shop.register(
+                "pay-" + key,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + key),
+                new Money(captured, "EUR"));
+    }
+
+    private static void asks(String key) {
+        assertThat(shop.refunds().request(new NewRefund(key, "pay-" + key, new Money(AMOUNT, "EUR"))))
+                .isEqualTo(new Acceptance.Accepted());
+    }
+
+    /** Waits for the refund to close and returns its summary. */
+    private static String end(String key) {
+        try {
+            shop.refunds().await(key, PATIENCE);
+        } catch (TimeoutException | InterruptedException open) {
+            throw new AssertionError(key + " is " + standing(key) + " after " + shop.attempts(key), open);
+        }
+        return standing(key);
+    }
+
+    private static String standing(String key) {
+        String standing = shop.stateAndReason(key) + ", moved " + stripe.paidOrPendingAmounts("pi_" + key) + ", booked "
+                + shop.booked(key);
+        System.out.println(key + ": " + standing + " after " + shop.attempts(key) + ", told " + shop.evidence(key));
+        return standing;
+    }
+
+    private static int tells(String key, String event) {
+        return post(stripe.latestRefundEventJson(event, "refund.updated", "pi_" + key));
+    }
+
+    private static int post(String event) {
+        return StripeAccount.sendWebhook(stack.applicationUrl(), event);
+    }
+}

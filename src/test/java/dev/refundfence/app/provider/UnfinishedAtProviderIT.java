@@ -1,0 +1,232 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.PaymentRows;
+import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.fake.FakeAdyen;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Payments that are still settling, and refunds that the provider refuses, cancels or forgets. Payments are of 100.00. */
+@EndToEndTest
+@Tag("slow")
+class UnfinishedAtProviderIT {
+
+    private static final String REFUND = "ticket";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        stripe | processing | {"type":"payment_intent.succeeded","data":{"object":{"object":"payment_intent","id":"ID"}}}
+        mollie | pending    | {"type":"payment.paid","entityId":"ID"}
+        paypal | PENDING    | {"event_type":"PAYMENT.CAPTURE.COMPLETED","resource":{"id":"ID"}}
+        """)
+    void a_refund_waits_for_a_bank_debit_and_is_paid_at_its_webhook(String provider, String status, String event)
+            throws InterruptedException {
+        Purchase purchase = waitingForDebit(provider, status);
+        purchase.rows().postpone(Duration.ofDays(1));
+
+        purchase.fake().capture(purchase.id(), 10_000, "EUR");
+        purchase.deliver(event.replace("ID", purchase.id()));
+
+        purchase.await("the send", () -> purchase.paid() > 0);
+        purchase.assertPaidOnce(10_000);
+    }
+
+    @Test
+    void a_refund_ends_unpaid_when_the_debit_fails() {
+        Purchase purchase = waitingForDebit("stripe", "processing");
+
+        purchase.fake().showAsUncollected(purchase.id(), "requires_payment_method");
+
+        assertThat(purchase.awaitDecision(REFUND)).isEqualTo("failed");
+        assertThat(purchase.refund(REFUND).text("failure_code")).isEqualTo("capture_ended");
+        assertThat(purchase.paid()).isZero();
+
+        // The customer tries again. That money has not arrived either, so none may go back by bank transfer.
+        purchase.fake().showAsUncollected(purchase.id(), "processing");
+        assertThat(purchase.propose(REFUND, "paid_another_way", "").text("code"))
+                .isEqualTo("payment_unread");
+    }
+
+    @Test
+    void a_smaller_capture_stops_the_refund_that_waited_for_it() {
+        Purchase purchase = waitingForDebit("stripe", "requires_capture");
+
+        purchase.fake().capture(purchase.id(), 6_000, "EUR");
+
+        purchase.awaitDecision(REFUND);
+        assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("captured_less");
+    }
+
+    @Test
+    void a_file_takes_debits_on_their_way_with_their_expected_amount() {
+        var file =
+                new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
+        for (String amounts : List.of("100.00,all", ",all", "100.00,100.00")) {
+            Purchase purchase = Purchase.unregisteredAt("stripe");
+            purchase.fake().showAsUncollected(purchase.id(), "processing");
+            file.append("%1$s,%1$s,stripe,%1$s,%2$s,EUR\n".formatted(purchase.id(), amounts));
+        }
+
+        String batch = IntakeClient.send(Purchase.SHOP
+                        .signed("POST", "/v1/batches?name=debits", null, file.toString())
+                        .setHeader("Content-Type", "text/csv"))
+                .location();
+        PaymentRows.await(
+                () -> "the check", () -> Purchase.SHOP.get(batch).text("state").equals("checked"));
+
+        Response lines = Purchase.SHOP.get(batch + "/lines");
+        Purchase.SHOP.post(batch + "/cancel", null, "");
+        assertThat(lines.body().findValuesAsString("amount_minor"))
+                .as("%s", lines.body())
+                .containsExactly("10000", "10000", "10000");
+    }
+
+    @Test
+    void a_refund_that_adyen_refuses_before_the_capture_is_sent_again_without_a_person() throws InterruptedException {
+        Purchase purchase = Purchase.at("adyen");
+        ((FakeAdyen) purchase.fake())
+                .refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+        purchase.ask(REFUND, 10_000);
+        purchase.awaitSendOrStop(REFUND);
+        purchase.deliver(purchase.lastEvent());
+        purchase.await(
+                "the refusal",
+                () -> purchase.refund(REFUND).text("pending_reason").contains("not_captured"));
+        assertThat(page(purchase)).withFailMessage(purchase::summary).contains("Waiting for the capture");
+
+        purchase.deliver(((FakeAdyen) purchase.fake()).captureEvent(purchase.id()));
+
+        purchase.await("the second send", () -> purchase.paid() > 0);
+        purchase.deliver(purchase.lastEvent());
+        assertThat(purchase.awaitDecision(REFUND)).isEqualTo("succeeded");
+        purchase.assertPaidOnce(10_000);
+    }
+
+    @Test
+    void a_refund_waits_after_a_failed_capture_at_adyen_and_its_shop_can_cancel_it() throws InterruptedException {
+        Purchase purchase = Purchase.at("adyen");
+        FakeAdyen adyen = (FakeAdyen) purchase.fake();
+        adyen.refuseNext(purchase.id(), "Transaction hasn't been captured, refund not possible");
+        purchase.ask(REFUND, 10_000);
+        purchase.awaitSendOrStop(REFUND);
+        purchase.deliver(purchase.lastEvent());
+
+        purchase.deliver(adyen.signedEventJson(
+                "C" + purchase.id().substring(1),
+                purchase.id(),
+                "ShopECOM",
+                "order",
+                "10000",
+                "EUR",
+                "CAPTURE_FAILED",
+                "true"));
+        purchase.await("the wait", () -> {
+            purchase.rows().age(Duration.ofHours(2));
+            return purchase.refund(REFUND).text("pending_reason").contains("was not collected");
+        });
+
+        purchase.await("the cancel", () -> purchase.cancel(REFUND).status() == 200);
+
+        assertThat(purchase.state(REFUND)).isEqualTo("cancelled");
+        assertThat(purchase.paid()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mollie, pending, refunded", "stripe, pending, succeeded", "paypal, PENDING, COMPLETED"})
+    void a_pending_refund_that_has_vanished_goes_to_operators_who_end_it_in_one_decision(
+            String provider, String status, String paidStatus) {
+        Purchase purchase = pending(Purchase.at(provider), status);
+
+        purchase.fake().deleteRefunds(purchase.id());
+
+        purchase.awaitDecision(REFUND, Duration.ofDays(10));
+        assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("no_resend_guarantee");
+        assertThat(page(purchase))
+                .contains("cannot find the refund")
+                .doesNotContain("No action", "has not finished it");
+        purchase.rows().age(Duration.ofHours(2));
+        Purchase.approve(purchase.propose(REFUND, "confirm_nothing_moved", ""));
+        assertThat(purchase.state(REFUND)).isEqualTo("failed");
+        assertThat(purchase.paid()).isZero();
+
+        purchase.fake().setInitialStatus(purchase.id(), paidStatus);
+        purchase.ask("anew", 5_000);
+        assertThat(purchase.awaitDecision("anew")).isEqualTo("succeeded");
+        purchase.assertPaidOnce(5_000);
+    }
+
+    @Test
+    void a_refusal_in_unknown_words_has_the_payment_read() {
+        Purchase purchase = Purchase.at("mollie");
+        purchase.fake()
+                .onceBeforeNextReply(
+                        "/v2/payments/" + purchase.id() + "/refunds",
+                        () -> purchase.fake().refundInDashboard(purchase.id(), 10_000));
+        purchase.ask(REFUND, 5_000);
+        purchase.awaitDecision(REFUND);
+
+        purchase.rows().awaitNothingScheduled();
+
+        assertThat(purchase.payment().text("outside_minor"))
+                .as(purchase.summary())
+                .isEqualTo("10000");
+        assertThat(purchase.openCases()).isEmpty();
+    }
+
+    @Test
+    void a_refund_that_is_cancelled_at_stripe_no_longer_waits_for_a_top_up() throws InterruptedException {
+        Purchase purchase = Purchase.at("stripe");
+        SharedStack.STRIPE.setRefundReason(purchase.id(), "insufficient_funds");
+        pending(purchase, "pending");
+
+        purchase.fake().setStatusOfAllRefunds(purchase.id(), "canceled");
+        purchase.deliver(purchase.lastEvent());
+
+        assertThat(purchase.awaitDecision(REFUND)).as(purchase.summary()).isEqualTo("failed");
+    }
+
+    @Test
+    void an_unreadable_answer_names_the_field_and_not_its_value() {
+        Purchase purchase = Purchase.at("mollie");
+        purchase.fake().showAsUncollected(purchase.id(), "Miller");
+        purchase.ask(REFUND, 5_000);
+        purchase.awaitSendOrStop(REFUND);
+
+        String reason = purchase.refund(REFUND).text("pending_reason");
+        purchase.fake().capture(purchase.id(), 10_000, "EUR");
+        assertThat(reason).endsWith("unreadable_answer: status");
+    }
+
+    private static Purchase waitingForDebit(String provider, String status) {
+        Purchase purchase = Purchase.at(provider);
+        purchase.fake().showAsUncollected(purchase.id(), status);
+        purchase.ask(REFUND, 10_000);
+        purchase.awaitSendOrStop(REFUND);
+        assertThat(purchase.summary()).contains("not captured yet").doesNotContain("manual_review");
+        return purchase;
+    }
+
+    private static Purchase pending(Purchase purchase, String status) {
+        purchase.fake().setInitialStatus(purchase.id(), status);
+        purchase.ask(REFUND, 5_000);
+        purchase.awaitSendOrStop(REFUND);
+        return purchase;
+    }
+
+    private static String page(Purchase purchase) {
+        return RefusalScene.desk()
+                .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key(REFUND))
+                .text();
+    }
+}

@@ -1,0 +1,135 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.PaymentScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeProvider;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The shop's reason and order number, and its rule for a seller's share, reach the provider as {@link SharedStack}'s settings say. */
+@EndToEndTest
+@Tag("slow")
+class WhatTheProviderSeesIT {
+
+    private static final String CALLER = "others";
+
+    private static Shop shop;
+
+    private final List<String> requests = new CopyOnWriteArrayList<>();
+    private FakeProvider fake = SharedStack.STRIPE;
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.at(SharedStack.STACK, CALLER);
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+    }
+
+    @AfterEach
+    void stopObserving() {
+        fake.observeRequestsAndReplies((request, reply) -> {});
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stripe | metadata[order_number]=A-1001 | metadata[reason]=Return
+            paypal | "invoice_id":"A-1001/         | "note_to_payer":"Return"
+            mollie | "order_number":"A-1001"       | "description":"A-1001: Return"
+            adyen  | "reference":"A-1001/          | "merchantRefundReason":"RETURN"
+            """)
+    void reason_and_order_number_arrive_and_a_refund_whose_reply_is_lost_is_still_found(
+            String provider, String orderNumber, String reason) throws InterruptedException {
+        fake = provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
+        String payment = fake.paymentId(5_001);
+        fake.capture(payment, 10_000, "EUR");
+        fake.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
+        register(provider, payment);
+
+        ask(payment);
+        shop.awaitAttempt(payment, "send unknown");
+        if (provider.equals("adyen")) {
+            try (HttpClient http = HttpClient.newHttpClient()) {
+                fake.signedWebhook(fake.events().getLast())
+                        .postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/adyen"));
+            }
+        }
+
+        shop.awaitState(payment, "succeeded");
+        assertThat(fake.paidOrPendingAmounts(payment)).containsExactly(3_000L);
+        assertThat(requests.getFirst()).contains(orderNumber, reason);
+    }
+
+    @Test
+    void an_operators_reason_is_for_the_approver_and_stays_here() {
+        var scene = new PaymentScene(shop, CALLER, "internal", new Money(10_000, "EUR"));
+        fake.capture(scene.atStripe(), 10_000, "EUR");
+        observe(scene.atStripe());
+        scene.register("acct_1/test");
+
+        scene.operatorAsks(3_000);
+        scene.approve();
+
+        shop.awaitState(scene.name(), "succeeded");
+        assertThat(requests).singleElement().asString().doesNotContain("goodwill");
+    }
+
+    @Test
+    void a_destination_charge_is_refunded_out_of_the_sellers_transfer() {
+        SharedStack.STRIPE.captureDestinationCharge("pi_seller", 10_000, "EUR", 500);
+        register("stripe", "pi_seller");
+
+        ask("pi_seller");
+
+        shop.await("its end", "pi_seller", () -> shop.state("pi_seller").matches("succeeded|manual_review"));
+        assertThat(shop.stateAndReason("pi_seller")).startsWith("succeeded");
+        assertThat(requests)
+                .singleElement()
+                .asString()
+                .contains("reverse_transfer=true", "refund_application_fee=true");
+    }
+
+    private void register(String provider, String payment) {
+        observe(payment);
+        shop.register(
+                payment,
+                new Payment.ProviderRef(provider, fake.settings().get("account"), payment),
+                new Money(10_000, "EUR"));
+    }
+
+    private void observe(String payment) {
+        fake.observeRequestsAndReplies((request, reply) -> {
+            if (request.method().equals("POST") && (request.path() + request.body()).contains(payment)) {
+                requests.add(request.body());
+            }
+        });
+    }
+
+    private static void ask(String payment) {
+        String body = """
+                {"payment_id":"%s","amount_minor":3000,"currency":"EUR","reason":"Return","metadata":{"order":"A-1001"}}\
+                """.formatted(payment);
+        assertThat(new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
+                        .post("/v1/refunds", payment, body)
+                        .status())
+                .isEqualTo(201);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.refundfence.app.settlement;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What Stripe's report, which has no column for our key, sets off on a running stack. */
+@EndToEndTest
+@Tag("slow")
+class ClosingTheDayIT {
+
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+    private static final String CALLER = "review-shop";
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // Lets commands find the stack until JUnit closes it.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void line_closes_a_refund_whose_reply_was_lost_and_nothing_is_sent_again() throws IOException {
+        capture("unheard");
+        STRIPE.injectFaults("pi_unheard", FakeProvider.Fault.REPLY_IS_LOST);
+        STRIPE.emptyNextRefundLists("pi_unheard", 1);
+        STRIPE.onceBeforeNextReply(
+                "pi_unheard",
+                () -> STRIPE.onceBeforeNextReply("pi_unheard", () -> SHOP.backdateSends("unheard", "1 DAY")));
+        SHOP.refunds().request(new NewRefund("unheard", "pay-unheard", new Money(1500, "EUR")));
+        SHOP.awaitState("unheard", "manual_review");
+        Path report = report("unheard", "refund", "-15.00");
+
+        refunds("settlement", "stripe", report);
+
+        SHOP.awaitState("unheard", "succeeded");
+        assertThat(SHOP.attempts("unheard"))
+                .containsOnlyOnce("send unknown")
+                .filteredOn(call -> call != null && call.startsWith("send"))
+                .hasSize(1);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_unheard")).containsExactly(1500L);
+        assertThat(refunds("settlement", "stripe", report))
+                .containsPattern("15.00 EUR \\(1\\)")
+                .endsWith("Nothing is open.\nexit 0");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    @Test
+    void line_that_agrees_causes_no_look_up_and_a_return_is_confirmed_and_booked() throws IOException {
+        capture("agreed");
+        SHOP.refunds().request(new NewRefund("agreed", "pay-agreed", new Money(1500, "EUR")));
+        SHOP.awaitState("agreed", "succeeded");
+
+        assertThat(refunds("settlement", "stripe", report("agreed", "refund", "-15.00")))
+                .endsWith("exit 0");
+        assertThat(SHOP.evidence("agreed")).noneMatch(evidence -> evidence.startsWith("settlement"));
+
+        STRIPE.setStatusOfAllRefunds("pi_agreed", "failed");
+        Path returned = report("agreed", "refund_failure", "15.00");
+        refunds("settlement", "stripe", returned);
+
+        SHOP.awaitState("agreed", "returned");
+        assertThat(refunds("settlement", "stripe", returned))
+                .contains("[came_back]: 1, of which 0 open")
+                .endsWith("exit 0");
+    }
+
+    @Test
+    void refund_made_in_the_dashboard_is_booked_and_then_no_difference() throws IOException {
+        capture("inreport");
+        STRIPE.refundInDashboard("pi_inreport", 700);
+        Path report = report("inreport", "refund", "-7.00");
+
+        SHOP.awaitZero(
+                "open differences",
+                () -> refunds("settlement", "stripe", report).endsWith("exit 0") ? 0 : 1);
+
+        assertThat(new OperatorProbe(SharedStack.STACK)
+                        .get("/orphans?limit=500")
+                        .raw()
+                        .body())
+                .doesNotContain("\"" + id("inreport") + "\"");
+        assertThat(SHOP.differences()).isEmpty();
+    }
+
+    private static void capture(String name) {
+        STRIPE.capture("pi_" + name, 3000, "eur");
+        SHOP.register(
+                "pay-" + name,
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_" + name),
+                new Money(3000, "EUR"));
+    }
+
+    private Path report(String name, String category, String gross) throws IOException {
+        return Files.writeString(
+                folder.resolve(category + ".csv"),
+                "balance_transaction_id,currency,gross,reporting_category,source_id,charge_id,payment_intent_id\n"
+                        + String.join(
+                                ",",
+                                "txn_" + name + category,
+                                "eur",
+                                gross,
+                                category,
+                                id(name),
+                                "ch_" + name,
+                                "pi_" + name));
+    }
+
+    private static String id(String name) {
+        return STRIPE.latestRefundEventJson("evt", "refund.updated", "pi_" + name)
+                .replaceFirst("(?s).*?\"(re_\\w+)\".*", "$1");
+    }
+}

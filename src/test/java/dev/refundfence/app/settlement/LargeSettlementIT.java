@@ -1,0 +1,109 @@
+package dev.refundfence.app.settlement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.Commands;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Metrics;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Large reports with seeded faults, through the command with 64 MiB of heap and the application with 256 MiB. */
+@Tag("service")
+@Tag("long")
+@Tag("files")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
+class LargeSettlementIT {
+
+    private static final int REFUNDS = Integer.getInteger("settlement.refunds", 100_000);
+    private static final Path FOLDER = Folders.createTemporary("refunds-settlement");
+    private static final String ACCOUNT = "Shop";
+
+    private static Stack stack;
+
+    @BeforeAll
+    static void start() {
+        // This variable overrides the command line.
+        StackPlan plan = StackPlan.temporary(FOLDER.resolve("stack"))
+                .with("_JAVA_OPTIONS", "-Xmx256m -Xmn64m -XX:+ExitOnOutOfMemoryError");
+        for (String provider : List.of("STRIPE", "ADYEN", "PAYPAL", "LARGE")) {
+            String key = "REFUNDS_PROVIDERS_" + provider + "_";
+            // Nobody answers the look-ups, so our records stay as they were seeded.
+            plan = plan.with(key + "TYPE", "ledger")
+                    .with(key + "BASE_URL", "http://127.0.0.1:1")
+                    .with(key + "SECRET", "s".repeat(32))
+                    .with(key + "ACCOUNT", ACCOUNT)
+                    .with(key + "CONTRACT_POLLING", "1h")
+                    .with(
+                            key + "SETTLEMENT_FORMAT",
+                            provider.equals("LARGE") ? "stripe" : provider.toLowerCase(Locale.ROOT));
+        }
+        stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
+    }
+
+    @AfterAll
+    static void stop() {
+        stack.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"STRIPE", "ADYEN", "PAYPAL"})
+    void each_of_500_faults_is_found_by_its_name_and_none_is_invented(SampleFormat format) throws Exception {
+        reconcile(format, format.word(), REFUNDS);
+    }
+
+    @Test
+    void half_a_million_lines_are_compared_with_progress_in_bounded_memory() throws Exception {
+        assertThat(reconcile(SampleFormat.STRIPE, "large", 500_000)).contains("storing: ", "comparing: ");
+    }
+
+    /** Returns the command's progress. */
+    private static String reconcile(SampleFormat format, String provider, int refunds) throws Exception {
+        Path file = FOLDER.resolve(provider + ".csv");
+        Path output = FOLDER.resolve(provider + ".out");
+        SeededDay day = new SeededDay(format, provider, ACCOUNT);
+        day.write(stack.applicationSchema(), file, refunds, 500);
+        Map<String, String> login = Map.of(
+                "REFUNDS_URL", stack.applicationUrl(),
+                "REFUNDS_OPERATOR", stack.operators().first().name(),
+                "REFUNDS_OPERATOR_PASSWORD", stack.operators().first().secret());
+        long started = System.nanoTime();
+
+        int status = Commands.start(login, output, "settlement", provider, file, "--json")
+                .waitFor();
+
+        List<String> lines = Files.readAllLines(output);
+        String progress = String.join("\n", lines.subList(0, lines.size() - 1));
+        Metrics numbers = Metrics.of(stack);
+        System.out.printf(
+                Locale.ROOT,
+                "%s%n%s: %d refunds, %d MB, %d s; the application's heap is at most %.0f MiB%n",
+                progress,
+                provider,
+                refunds,
+                Files.size(file) / 1_000_000,
+                Duration.ofNanos(System.nanoTime() - started).toSeconds(),
+                numbers.sum("jvm_memory_max_bytes{area=\"heap\"") / (1 << 20));
+        assertThat(lines.getLast()).startsWith("{");
+        assertThat(status).isOne();
+        day.check(JsonMapper.shared().readTree(lines.getLast()));
+        return progress;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.refundfence.app.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import org.springframework.http.HttpHeaders;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** The stack's two operators at the operator API, and what their tests must wait for. The first proposes, the second approves. */
+public record OperatorProbe(Stack stack) {
+
+    private static final String HINTS = """
+            SELECT COUNT(*) FROM (SELECT caller, payment_id, overdue FROM outflows WHERE hint IS NOT NULL AND next_look_up_at IS NOT NULL
+                UNION ALL SELECT caller, payment_id, overdue FROM read_requests JOIN payments USING (provider, provider_account, provider_payment_id)
+            ) o WHERE NOT o.overdue""";
+
+    public Response get(String path) {
+        return IntakeClient.send(request(stack.operators().first(), path));
+    }
+
+    public Response put(String path, String body) {
+        return IntakeClient.send(request(stack.operators().first(), path)
+                .header("Content-Type", "application/json")
+                .PUT(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    public Response post(Operator operator, String path, String body) {
+        return IntakeClient.send(request(operator, path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    /** Proposes on the refund's present version. {@code moreFields}: each with a comma before it. */
+    public Response propose(String caller, String key, String resolution, String moreFields) {
+        String version = get("/refunds/" + caller + "/" + key).text("version");
+        return post(
+                stack.operators().first(),
+                "/reviews/" + caller + "/" + key + "/resolutions",
+                "{\"resolution\":\"%s\",\"version\":\"%s\",\"evidence\":\"ticket\",\"reason\":\"seen\"%s}"
+                        .formatted(resolution, version, moreFields));
+    }
+
+    /** The effect that the proposal's refund or payment shows for it. */
+    public String effectOf(Response proposal) {
+        String subject = proposal.raw()
+                .uri()
+                .getRawPath()
+                .replaceFirst("/operator/v1(.*)/resolutions", "$1")
+                .replaceFirst("^/reviews/", "/refunds/");
+        return get(subject)
+                .body()
+                .required("resolutions")
+                .valueStream()
+                .filter(shown -> shown.required("id").equals(proposal.body().required("id")))
+                .findFirst()
+                .orElseThrow()
+                .required("effect")
+                .asString();
+    }
+
+    /** Fails unless the proposal waits and its approval applies it. */
+    public void approve(Response proposal, String effect) {
+        assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
+        Response approval = answer(proposal, effect);
+        assertThat(approval.text("status")).as("%s", approval.body()).isEqualTo("applied");
+    }
+
+    /** Both dismiss that outflow. The payment must be {@linkplain #awaitRest at rest}. */
+    public void dismiss(String payment, long outflow, String amount) {
+        String body = """
+                {"resolution":"dismiss_outflow","outflow":%d,"version":"%s","evidence":"the dashboard","reason":"a typo"}""";
+        Response last = post(
+                stack.operators().first(),
+                payment + "/resolutions",
+                body.formatted(outflow, get(payment).text("version")));
+        if (last.text("status").equals("awaiting_approval")) {
+            last = answer(last, "dismiss " + amount);
+        }
+        assertThat(last.text("status")).as("%s", last.body()).isEqualTo("applied");
+    }
+
+    private Response answer(Response proposal, String effect) {
+        return post(
+                stack.operators().second(),
+                "/resolutions/" + proposal.body().path("id").asLong() + "/approve",
+                "{\"effect\":\"" + effect + "\"}");
+    }
+
+    /** How many outflows have a hint that is being looked up. */
+    public long hints() {
+        return owner().sql(HINTS).query(Long.class).single();
+    }
+
+    /** Waits until no hint about the payment is being looked up, and each of its refunds is closed, held or in review. */
+    public void awaitRest(Shop shop, String caller, String payment) {
+        // One statement, because the end of a look-up can reopen a review.
+        String busy = "SELECT (" + HINTS + " AND o.caller = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
+                + " WHERE caller = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
+        shop.awaitZero(
+                "hints and refunds of " + payment + " that are in progress",
+                () -> owner().sql(busy)
+                        .params(caller, payment, caller, payment)
+                        .query(Long.class)
+                        .single());
+    }
+
+    public JdbcClient owner() {
+        return JdbcClient.create(Invariants.asOwner(stack.applicationSchema()));
+    }
+
+    private HttpRequest.Builder request(Operator operator, String path) {
+        String login = HttpHeaders.encodeBasicAuth(operator.name(), operator.secret(), StandardCharsets.UTF_8);
+        return HttpRequest.newBuilder(URI.create(stack.applicationUrl() + "/operator/v1" + path))
+                .header("Authorization", "Basic " + login);
+    }
+}

@@ -1,0 +1,154 @@
+package dev.refundfence.app.support;
+
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackOperators.Operator;
+import dev.refundfence.services.StackPlan;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The servers, the ledger and the fake providers of every {@link EndToEndTest}; started on first use and stopped with the JVM. A class
+ * that restarts a server needs a late {@code @Order}.
+ */
+public final class SharedStack {
+    /** Where commands look for {@code .cache/stack}. */
+    public static final Path HOME = Folders.createTemporary("refunds-stack");
+
+    public static final Path FOLDER = HOME.resolve(".cache/stack");
+
+    /** The provider {@code stripe}. */
+    public static final FakeStripe STRIPE;
+
+    /** The other providers that have a fake, by name. */
+    public static final Map<String, FakeProvider> OTHERS = new HashMap<>();
+
+    /** Receives the events of all refunds. */
+    public static final Receiver RECEIVER;
+
+    /** A caller's secret is this prefix followed by its name. */
+    public static final String SECRET = "a-secret-of-32-letters-or-more-for-";
+
+    /** The bearer key of the caller {@code mover}. */
+    public static final String BEARER_KEY = "the-bearer-key-of-the-caller-mover";
+
+    private static final String BEARER_KEY_SHA256 = "3bf99237b1d83eb8130f168b1062b3784d560265e4d3b482d61e3f1aad53b62d";
+
+    /** An operator who may only read. */
+    public static final Operator VIEWER = new Operator("viewer", SECRET + "viewer");
+
+    public static final Stack STACK;
+
+    static {
+        Map<String, String> others = new HashMap<>();
+        try {
+            for (String name : List.of("adyen", "paypal", "mollie", "ecpay", "linepay")) {
+                OTHERS.put(name, FakeProvider.start(name));
+                others.putAll(OTHERS.get(name).environment(name));
+            }
+            // Else a lost reply would reach a person only after an hour.
+            others.put("REFUNDS_PROVIDERS_ECPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
+            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
+            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_ONLY_REFUNDER", "true");
+            for (String name : List.of("STRIPE", "ADYEN", "PAYPAL", "MOLLIE")) {
+                others.put("REFUNDS_PROVIDERS_" + name + "_SEND_REASON", "true");
+                others.put("REFUNDS_PROVIDERS_" + name + "_ORDER_NUMBER_FROM", "metadata.order");
+            }
+            others.put("REFUNDS_PROVIDERS_STRIPE_REVERSE_TRANSFER", "true");
+            others.put("REFUNDS_PROVIDERS_STRIPE_REFUND_APPLICATION_FEE", "true");
+            STRIPE = new FakeStripe();
+            RECEIVER = Receiver.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        STACK = Stack.startWithoutApplication(
+                Progress.printingTo(System.out),
+                StripeAccount.at(STRIPE, StackPlan.temporary(FOLDER))
+                        .with(others)
+                        .with(
+                                "SPRING_APPLICATION_JSON",
+                                callers(
+                                        "told-shop",
+                                        "it-shop",
+                                        "it-misled",
+                                        "web-shop",
+                                        "review-shop",
+                                        "victim",
+                                        "standstill",
+                                        "boutique",
+                                        "gallery",
+                                        "antiques",
+                                        "cases",
+                                        "by-hand",
+                                        "disputes",
+                                        "reads",
+                                        "approvals",
+                                        "between",
+                                        "limited",
+                                        "clients",
+                                        "nexus",
+                                        "desk-shop",
+                                        "taipei-shop",
+                                        "others",
+                                        "refusals",
+                                        "sso-shop",
+                                        "mass-shop",
+                                        "small-shop",
+                                        "costs",
+                                        "rules",
+                                        "past",
+                                        "retention",
+                                        "mover",
+                                        "tickets",
+                                        "thief"))
+                        .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
+                        .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
+                        .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
+                        .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
+                        .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
+                        // With one approval limit, every currency needs one. Only that of CHF is ever reached.
+                        .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
+                        .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_GBP", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_INR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_ISK", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_JPY", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_REVIEW_FOUREYESABOVE_CHF", "5000")
+                        .with("REFUNDS_CALLERS_LIMITED_LIMITS_EUR", "10000")
+                        .with("REFUNDS_CALLERS_THIEF_LIMITS_TWD", "100")
+                        .with("REFUNDS_CALLERS_MOVER_BEARERKEYHASHES_0", BEARER_KEY_SHA256)
+                        // The default of 3 s is too short for a ledger on a busy machine.
+                        .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
+                        .with("REFUNDS_SWEEP_EVERY", "1s")
+                        // Recovers a refund that lost its run quickly.
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
+                        .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + RECEIVER.address())
+                        .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET),
+                DatabaseStartup::migrate);
+    }
+
+    private SharedStack() {}
+
+    private static String callers(String... callers) {
+        return Stream.of(callers)
+                .map(caller -> """
+                        "refunds.callers.%s":{"secrets":"%s","events":{"url":"%s","secret":"%s"}}\
+                        """.formatted(caller, SECRET + caller, RECEIVER.address(), Receiver.SECRET))
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+}

@@ -1,0 +1,232 @@
+package dev.refundfence.app.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Acceptance;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.Webhook;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A webhook is acknowledged only if it was understood or stored whole, and is not refused if it would be ignored anyway. */
+@EndToEndTest
+@Tag("slow")
+class WebhookAcknowledgementIT {
+
+    private static final String CALLER = "others";
+    private static final FakeAdyen ADYEN = (FakeAdyen) SharedStack.OTHERS.get("adyen");
+    private static final AtomicLong PAYMENTS = new AtomicLong(22_000);
+
+    private static Shop shop;
+    private static HttpClient http;
+
+    @BeforeAll
+    static void start() {
+        shop = Shop.at(SharedStack.STACK, CALLER);
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+
+    @AfterAll
+    static void stop() {
+        shop.close();
+        http.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            application/x-www-form-urlencoded | live=false&eventCode=REFUND&success=true&value=500 | method to JSON
+            text/xml                          | <soap:Envelope><eventCode>REFUND</eventCode>       | method to JSON
+            application/json                  | {"live":"false","notificationItems":[{"Notifi      | cut off
+            """)
+    void adyens_webhook_in_another_format_is_refused_so_that_adyen_repeats_it(String type, String body, String cause)
+            throws Exception {
+        Map<String, String> headers = new HashMap<>(ADYEN.signedWebhook(body).headers());
+        headers.put("content-type", type);
+
+        assertThat(post("adyen", new Webhook(headers, body))).isEqualTo(400);
+        assertThat(lastRefusal("adyen")).contains(cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            stripe | {"id":"evt_thin_charge","type":"v1.charge.refunded","related_object":{"id":"ch_thin","type":"charge"}}
+            stripe | {"id":"evt_thin_dispute","type":"v1.charge.dispute.created","related_object":{"id":"dp_thin"}}
+            mollie | {"id":"event_thin","type":"chargeback.received","entityId":"chb_thin","_links":{"self":{}}}
+            paypal | {"id":"WH-odd","event_type":"PAYMENT.CAPTURE.REFUNDED","resource":{"total":"5.00"}}
+            """)
+    void an_event_that_is_not_understood_is_stored_whole(String provider, String event) throws Exception {
+        assertThat(post(provider, fake(provider).signedWebhook(event))).isBetween(200, 204);
+
+        assertThat(shop.updates
+                        .sql("SELECT payload FROM provider_observations WHERE provider = ? AND job_id IS NULL")
+                        .param(provider)
+                        .query(String.class)
+                        .list())
+                .contains(event);
+    }
+
+    @Test
+    void an_unsigned_item_that_we_ignore_does_not_hold_up_the_refund_beside_it() throws Exception {
+        String payment = register(10_000);
+        String refund = event(payment, "REFUND", "true", 2_000);
+        String report = """
+                {"NotificationRequestItem":{"eventCode":"REPORT_AVAILABLE","merchantAccountCode":"ShopECOM"}},""";
+
+        assertThat(post("adyen", ADYEN.signedWebhook(refund.replace("[", "[" + report))))
+                .isEqualTo(200);
+        assertThat(refundable(payment)).isEqualTo("8000");
+    }
+
+    @Test
+    void a_large_event_that_we_ignore_is_acknowledged() throws Exception {
+        String invoice = "{\"id\":\"evt_large\",\"type\":\"invoice.paid\",\"lines\":\"" + "x".repeat(400_000) + "\"}";
+
+        assertThat(post("stripe", SharedStack.STRIPE.signedWebhook(invoice))).isEqualTo(204);
+    }
+
+    @Test
+    void mollies_classic_webhook_is_acknowledged_although_it_has_no_signature() throws Exception {
+        var classic = new Webhook(Map.of("content-type", "application/x-www-form-urlencoded"), "id=tr_WDqYK6vllg");
+
+        assertThat(post("mollie", classic)).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CAPTURE_FAILED, true, 4000",
+        "CANCELLATION, true, 10000",
+        "TECHNICAL_CANCEL, true, 10000",
+        "CANCEL_OR_REFUND, true, 10000",
+        "EXPIRE, true, 10000",
+        "AUTHORISATION, false, 10000"
+    })
+    void a_payment_that_adyen_never_collected_cannot_be_refunded(String code, String success, long minor)
+            throws Exception {
+        String payment = register(10_000);
+
+        assertThat(post("adyen", ADYEN.signedWebhook(event(payment, code, success, minor))))
+                .isEqualTo(200);
+
+        assertThat(refundable(payment)).isEqualTo("0");
+        assertThat(shop.refunds().request(new NewRefund(payment, payment, new Money(3_000, "EUR"))))
+                .isNotInstanceOf(Acceptance.Accepted.class);
+    }
+
+    @Test
+    void a_cancellation_from_before_the_registration_counts_too_and_the_desk_names_it() throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 10_000)));
+
+        register(payment, 10_000);
+
+        assertThat(refundable(payment)).isEqualTo("0");
+        String url = SharedStack.STACK.applicationUrl();
+        assertThat(RawRequest.call(
+                        url,
+                        "GET /desk/payment?caller=" + CALLER + "&id=" + payment,
+                        RawRequest.session(url, SharedStack.VIEWER)))
+                .contains("Never collected, says the provider (CANCELLATION)");
+    }
+
+    @Test
+    void the_end_of_what_a_partial_capture_left_over_stops_no_refund() throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        post("adyen", ADYEN.signedWebhook(event(payment, "CANCELLATION", "true", 4_000)));
+        register(payment, 6_000);
+        post("adyen", ADYEN.signedWebhook(event(payment, "EXPIRE", "true", 10_000)));
+
+        shop.refunds().request(new NewRefund(payment, payment, new Money(6_000, "EUR")));
+        shop.awaitAttempt(payment, "send pending");
+        post("adyen", ADYEN.signedWebhook(ADYEN.events().getLast()));
+
+        shop.awaitState(payment, "succeeded");
+        assertThat(ADYEN.paidOrPendingAmounts(payment)).containsExactly(6_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, 10000, Transaction Recaptured, 10000",
+        "false, 10000, Transaction Auto-recaptured, 10000",
+        "true, 4000, Transaction Recaptured, 0",
+        "true, 10000, '', 0"
+    })
+    void a_failed_capture_stops_refunds_only_until_adyen_has_recaptured_that_amount(
+            boolean registeredFirst, long minor, String reason, String refundable) throws Exception {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        if (registeredFirst) {
+            register(payment, 10_000);
+        }
+        String capture =
+                event(payment, "CAPTURE", "true", minor).replace("\"reason\":\"\"", "\"reason\":\"" + reason + "\"");
+
+        post("adyen", ADYEN.signedWebhook(event(payment, "CAPTURE_FAILED", "true", 10_000)));
+        assertThat(post("adyen", ADYEN.signedWebhook(capture))).isEqualTo(200);
+
+        if (!registeredFirst) {
+            register(payment, 10_000);
+        }
+        assertThat(refundable(payment)).isEqualTo(refundable);
+    }
+
+    /** Events about the authorisation itself name the payment as their own reference. */
+    private static String event(String payment, String code, String success, long minor) {
+        boolean isOwn = List.of("EXPIRE", "AUTHORISATION").contains(code);
+        String reference = isOwn ? payment : "M" + payment.substring(1);
+        return ADYEN.signedEventJson(
+                        reference, isOwn ? "" : payment, "ShopECOM", "order-1", "" + minor, "EUR", code, success)
+                .replace("\"hmacSignature", "\"modification.action\":\"cancel\",\"hmacSignature");
+    }
+
+    private static String register(long minor) {
+        String payment = ADYEN.paymentId(PAYMENTS.incrementAndGet());
+        register(payment, minor);
+        return payment;
+    }
+
+    private static void register(String payment, long minor) {
+        ADYEN.capture(payment, minor, "EUR");
+        shop.register(payment, new Payment.ProviderRef("adyen", "ShopECOM/test", payment), new Money(minor, "EUR"));
+    }
+
+    private static String refundable(String payment) {
+        return new IntakeClient(SharedStack.STACK.applicationUrl(), CALLER, SharedStack.SECRET + CALLER)
+                .get("/v1/payments/" + payment)
+                .text("refundable_minor");
+    }
+
+    private static FakeProvider fake(String provider) {
+        return provider.equals("stripe") ? SharedStack.STRIPE : SharedStack.OTHERS.get(provider);
+    }
+
+    private static int post(String provider, Webhook webhook) throws InterruptedException {
+        return webhook.postTo(http, URI.create(SharedStack.STACK.applicationUrl() + "/webhooks/" + provider));
+    }
+
+    private static String lastRefusal(String provider) throws IOException {
+        return Files.readAllLines(SharedStack.FOLDER.resolve("application.log")).stream()
+                .filter(line -> line.contains("A webhook for " + provider + " was refused"))
+                .toList()
+                .getLast();
+    }
+}
