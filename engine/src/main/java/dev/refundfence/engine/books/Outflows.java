@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -173,6 +174,32 @@ public final class Outflows {
                 .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
                 .execute();
+    }
+
+    /**
+     * Takes a refund that operators book for {@code job} by its id out of the {@linkplain DifferenceRules#riseContaining rise} as which it
+     * has counted so far, if there is one. {@code booked} must have its amount, and is not saved here.
+     */
+    public static void takeOutOfRise(LockedPayment payment, LockedOutflow booked, RefundJobsRecord job) {
+        Money amount = booked.outflow().amount();
+        if (amount == null || booked.outflow().isConfirmed()) {
+            return;
+        }
+        PaymentBooks books = payment.allBooks();
+        Outflow rise = DifferenceRules.riseContaining(amount, books.refund(job.getId()), books);
+        if (rise == null) {
+            return;
+        }
+        // It is still a refund by somebody else, which ends the account's only-refunder.
+        booked.assignTo(job);
+        long restMinor = books.countedMinor(rise) - amount.minor();
+        if (restMinor == 0) {
+            reverse(payment.sql, rise.id());
+        } else {
+            LockedOutflow rest = LockedOutflow.lock(payment.sql, rise.id());
+            rest.setAmount(new Money(restMinor, amount.currency()));
+            rest.save();
+        }
     }
 
     /**

@@ -176,6 +176,7 @@ record ResolutionEffects(
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
+        Outflows.takeOutOfRise(payment(), outflow, row);
         OutflowStatus booked = outflow.outflow().status().afterOperatorsAssignToRefund(outflow.now());
         // Where refunds cannot be looked up (Adyen), this decision replaces the provider's status "pending". Otherwise
         // a refund whose success webhook was lost would stay pending for ever.

@@ -230,12 +230,6 @@ final class Till {
                 Proposal.Details.forConfirmSucceeded(providerRefundId, null));
     }
 
-    ResolutionAnswer dismiss(long outflowId) {
-        tick();
-        return decide(
-                new Subject.OfPayment(SHOP, PAYMENT), Resolution.DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflowId));
-    }
-
     /** Ann proposes it together with others. */
     ResolutionAnswer proposeInBulk(String name, Resolution resolution) {
         var subject = new Subject.OfRefund(key(name));

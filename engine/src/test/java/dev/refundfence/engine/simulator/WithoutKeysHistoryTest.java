@@ -1,6 +1,5 @@
 package dev.refundfence.engine.simulator;
 
-import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,10 +45,8 @@ class WithoutKeysHistoryTest extends OnePaymentWithoutKeys {
         declare(300, "old");
         till.pass(ofHours(3));
         assertThat(till.state("old")).contains("refunded_outside");
-        long rise = till.transactions.read(sql -> sql.fetchSingle(OUTFLOWS).getId());
 
         assertThat(till.book("old", "id-in-the-dashboard")).isInstanceOf(ResolutionAnswer.Applied.class);
-        assertThat(till.dismiss(rise)).isInstanceOf(ResolutionAnswer.Applied.class);
 
         assertThat(till.rows.openCases(Till.PAYMENT)).isEmpty();
     }

@@ -6,14 +6,17 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.simulator.Line.Fault;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.refund.ClaimAnswer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -137,6 +140,53 @@ class WithoutKeysTest extends OnePaymentWithoutKeys {
         assertThat(till.state("a")).isEqualTo("refunded_outside");
         assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isEqualTo(30_000);
         assertThat(till.line.sends).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "100, 10000"})
+    void a_dashboard_refund_that_is_booked_by_its_id_is_taken_out_of_its_rise(long otherDollars, long outsideMinor) {
+        at("tappay", false);
+        till.refundByHand(300 + otherDollars);
+        refund("a", 300, ofHours(1));
+
+        till.book("a", "id-in-the-dashboard");
+
+        PaymentsRecord payment = till.rows.paymentOf(till.row("a").getId());
+        assertThat(List.of(payment.getRefundedMinor(), payment.getOutsideMinor()))
+                .containsExactly(30_000L, outsideMinor);
+        passHours(26);
+        assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isEqualTo(outsideMinor);
+        assertThat(till.rows.openCases(Till.PAYMENT)).doesNotContain("hint_unproven");
+        boolean endsOnlyRefunder = till.transactions.read(
+                sql -> Outflows.newestRefundNotSentByUs(sql, account.name, till.line.account(), Instant.EPOCH) != null);
+        assertThat(endsOnlyRefunder).isTrue();
+    }
+
+    @Test
+    void a_rise_that_was_another_refund_than_the_booked_one_is_recorded_again_at_once() {
+        at("tappay", false);
+        till.refundByHand(300);
+        refund("a", 300, ofHours(1));
+        till.refundByHand(300);
+
+        till.book("a", "id-of-the-second");
+        till.pass(Duration.ofSeconds(1));
+
+        assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isEqualTo(30_000);
+        assertThat(till.rows.openCases(Till.PAYMENT)).containsExactly("paid_twice");
+    }
+
+    @Test
+    void our_own_send_that_is_booked_by_its_id_leaves_an_older_rise_alone() {
+        at("tappay", false, Fault.REPLY_IS_LOST);
+        till.refundByHand(300);
+        refund("a", 300, ofHours(1));
+        till.decide("a", Resolution.BOTH_OWED);
+        till.pass(ofHours(3));
+
+        assertThat(till.book("a", "id-of-our-send")).isInstanceOf(ResolutionAnswer.Applied.class);
+
+        assertThat(till.rows.paymentOf(till.row("a").getId()).getOutsideMinor()).isEqualTo(30_000);
     }
 
     @Test

@@ -1,9 +1,13 @@
 package dev.refundfence.engine.books.rules;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
+import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.RefundedTotal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,6 +49,24 @@ public final class DifferenceRules {
 
     private static boolean isConfirmedRefund(Outflow outflow) {
         return outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed();
+    }
+
+    /**
+     * The recorded rise of the total that contains the provider's refund which operators book for {@code refund}; null if none does. For
+     * example, a rise of 300 stops our refund of 300, and operators book the id that the dashboard shows for those 300.
+     *
+     * <p>If they have booked a newer refund instead, the next read records the rise again, and a read precedes every send. After a send
+     * that may have paid, the id is probably that send's, so only a rise that is likely the same debt contains it.
+     */
+    public static @Nullable Outflow riseContaining(Money booked, Refund refund, PaymentBooks books) {
+        Verdict atLeast = refund.sent() && !refund.noSendExecuted() ? Verdict.LIKELY : Verdict.POSSIBLE;
+        return books.sameDebt(refund).outflows(atLeast).stream()
+                .filter(rise -> rise.isRise() && rise.isConfirmed())
+                .filter(rise -> rise.paysRefundId() == null || rise.paysRefundId() == refund.id())
+                .filter(rise -> booked.currency().equals(books.captured().currency())
+                        && booked.minor() <= books.countedMinor(rise) - new CaseRules(books).sumOfRefundsPaidBy(rise))
+                .min(Comparator.comparingLong(books::countedMinor))
+                .orElse(null);
     }
 
     /**

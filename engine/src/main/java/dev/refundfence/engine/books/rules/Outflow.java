@@ -70,9 +70,12 @@ public record Outflow(
 
     /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
     public boolean hasProviderRefundId() {
-        return kind == OutflowKind.REFUND
-                && !reference.startsWith(RISE_PREFIX)
-                && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
+        return kind == OutflowKind.REFUND && !isRise() && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
+    }
+
+    /** Whether we first knew it only as a rise of the provider's refunded total. */
+    boolean isRise() {
+        return kind == OutflowKind.REFUND && reference.startsWith(RISE_PREFIX);
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
@@ -146,6 +149,14 @@ public record Outflow(
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
+    }
+
+    /**
+     * Whether it is a refund that the provider's total may have included at that time. A batch's check keeps only that total of an
+     * unregistered payment, so the refunds that we find later go by the provider's date, if they have one.
+     */
+    boolean mayHaveBeenInTotalAt(Instant time) {
+        return kind == OutflowKind.REFUND && (createdNoLaterThan == null || wasPaidOrKnownBefore(time));
     }
 
     /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
