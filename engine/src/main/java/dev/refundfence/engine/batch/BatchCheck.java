@@ -361,13 +361,13 @@ final class BatchCheck {
             return;
         }
         if (stored == null
-                && payment.hasPendingRefund
-                && (amountMinor == null || amountMinor > intake.mostThatIsAccepted(row))) {
+                && payment.hasRefundThatMayFail()
+                && (amountMinor == null || payment.earlierLinesMinor + amountMinor > intake.mostThatIsAccepted(row))) {
             verdict.setAmountMinor(amountMinor);
             CheckedLine.markRefused(
                     verdict,
                     RefusalCode.BALANCE_UNDECIDED.word(),
-                    "amount: the provider shows a pending refund of the payment, which may still fail;"
+                    "amount: another refund of the payment is pending, or may have failed;"
                             + " check this batch again when that refund has ended");
             return;
         }

@@ -89,6 +89,10 @@ final class CheckedPayments implements KnownPayments {
                             .orElse(0);
         }
 
+        boolean hasRefundThatMayFail() {
+            return books == null ? hasPendingRefund : AllThatIsLeft.hasRefundThatMayFail(books);
+        }
+
         /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
         boolean isWhollyRefunded() {
             boolean isUndecided = books == null

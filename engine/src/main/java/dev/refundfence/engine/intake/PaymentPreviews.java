@@ -4,12 +4,10 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.calls.PaymentReader;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ReportedRefund;
@@ -177,7 +175,9 @@ public final class PaymentPreviews {
         if (found != null && found.refundedMinor() != null) {
             return new Refunded(found.refundedMinor(), false);
         }
-        if (!isRead(payment, mustBeExact)) {
+        // A provider that can only list refunds, such as our ledger, is asked only if the amount depends on that list.
+        String provider = payment.providerRef().provider();
+        if (!(mustBeExact ? registrations.canReadRefunds(provider) : readsEachPayment(provider))) {
             return new Refunded(0, false);
         }
         ProviderGateway.PaymentResult result =
@@ -196,7 +196,7 @@ public final class PaymentPreviews {
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(
                     RefusalCode.AMOUNT_INVALID,
-                    "amount: " + payment.providerRef().provider() + " does not show how much is left; give the amount");
+                    "amount: " + provider + " does not show how much is left; give the amount");
         }
         List<ReportedRefund> listed = result.refunds().stream()
                 .flatMap(event -> Stream.ofNullable(event.refund()))
@@ -218,35 +218,10 @@ public final class PaymentPreviews {
      */
     public boolean catchUp(StoredPayment stored, Shown shown) {
         FoundPayment found = shown.paymentOrRefuse();
-        Payment payment = stored.payment();
-        Payment current = found != null && registrations.mayHaveFurtherCapture(payment)
-                ? Registrations.withHigherCapture(payment, found.captured())
-                : payment;
-        boolean hasFurtherCapture = !current.equals(payment);
-        if (hasFurtherCapture) {
-            registrations.intake.register(current);
-        }
-        long taken = payment.captured().minor() - stored.refundableMinor();
-        boolean mayLackRefund = isRead(payment, false)
-                && (found == null || found.refundedMinor() == null || found.refundedMinor() > taken);
-        if (mayLackRefund) {
-            PaymentReader.Fetched fetched = registrations.fetchOrRefuse(payment, List.of());
-            registrations.reader.storeWithDiscrepancies(fetched);
-        }
-        return hasFurtherCapture || mayLackRefund;
-    }
-
-    // A provider that can only list refunds, such as our ledger, is asked only if the amount depends on that list.
-    private boolean isRead(Payment payment, boolean needsBalance) {
-        ProviderGateway gateway =
-                registrations.providers.find(payment.providerRef().provider());
-        if (gateway == null) {
-            return false;
-        }
-        ProviderContract contract = gateway.contract();
-        return needsBalance
-                ? contract.canReadRefundsOfPayment()
-                : contract.capabilities().readsPayment();
+        // A lower total than ours matters too: a refund that has failed unreported must not settle a line.
+        boolean totalIsOurs =
+                found != null && Objects.equals(found.refundedMinor(), stored.refundedMinor() + stored.outsideMinor());
+        return registrations.catchUp(stored.payment(), found, !totalIsOurs);
     }
 
     private static RefusedException captureDiffers(Money shown, Money stated) {

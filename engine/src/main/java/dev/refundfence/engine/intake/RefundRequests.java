@@ -49,8 +49,9 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
         // Another balance than the seen one is refused for good even while the provider is down. Otherwise the
         // request would be repeated until the first refund is cancelled, and then be paid.
+        RegisterAnswer.Refused refused = stored == null ? null : askProviderIfNeeded(request, stored);
         if (stored != null
-                && askProviderIfNeeded(request, stored) instanceof RegisterAnswer.Refused refused
+                && refused != null
                 && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE
                 && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
             return intake.refuse(request, operator, new AcceptAnswer.Refused(refused.code(), refused.message()));
@@ -60,15 +61,20 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
 
     /**
      * Brings the payment up to date before a new key gets a final answer that depends on the balance. For example, 40.00 were registered,
-     * and 100.00 are captured by now. Returns null if the provider need not be asked.
+     * and 100.00 are captured by now. Returns null unless the provider was asked and has not shown the payment.
      */
-    private @Nullable RegisterAnswer askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
+    private RegisterAnswer.@Nullable Refused askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.mayHaveFurtherCapture(stored.payment());
         if (!(needsBalance || needsCapture) || intake.exists(request.key())) {
             return null;
         }
-        return needsBalance ? registrations.refreshBalance(stored) : registrations.refreshCapture(stored.payment());
+        try {
+            registrations.catchUp(stored.payment(), registrations.findFurtherCapture(stored.payment()), needsBalance);
+            return null;
+        } catch (RegisterAnswer.RefusedException refused) {
+            return refused.toAnswer();
+        }
     }
 }

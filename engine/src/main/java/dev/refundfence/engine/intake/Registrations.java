@@ -57,10 +57,10 @@ public final class Registrations {
     private static final int REQUESTS_PER_PAYMENT_READ = 4;
 
     private final Payments payments;
-    final PaymentIntake intake;
-    final Providers providers;
+    private final PaymentIntake intake;
+    private final Providers providers;
     private final ProviderControls controls;
-    final PaymentReader reader;
+    private final PaymentReader reader;
     private final PaymentReadQuota readQuota;
     private final OperatorActions auditLog;
     private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
@@ -267,7 +267,7 @@ public final class Registrations {
     }
 
     /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
-    static Payment withHigherCapture(Payment known, Money captured) {
+    private static Payment withHigherCapture(Payment known, Money captured) {
         return isAtLeast(captured, known.captured())
                 ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
                 : known;
@@ -306,7 +306,7 @@ public final class Registrations {
     }
 
     /**
-     * Whether {@link #refreshCapture} could find that more of this payment was captured. Providers that show only a refunded total, and no
+     * Whether {@link #catchUp} could find that more of this payment was captured. Providers that show only a refunded total, and no
      * single refunds, capture a payment once.
      */
     boolean mayHaveFurtherCapture(Payment stored) {
@@ -317,32 +317,41 @@ public final class Registrations {
                 && !gateway.contract().looksUpByDifference();
     }
 
-    /** Raises the payment's amount to what its provider has captured by now. */
-    RegisterAnswer refreshCapture(Payment stored) {
-        Payment.ProviderRef ref = stored.providerRef();
-        return register(new ValidPaymentRequest(
-                stored.caller(),
-                stored.paymentId(),
-                new ValidPaymentRequest.ProviderRef(ref.provider(), ref.account(), ref.providerPaymentId()),
-                null));
+    /** Whether the provider can show a payment's refunds. Our ledger can, although it shows no payment. */
+    boolean canReadRefunds(String provider) {
+        ProviderGateway gateway = providers.find(provider);
+        return gateway != null && gateway.contract().canReadRefundsOfPayment();
+    }
+
+    /** The provider's answer for {@link #catchUp}; null if it cannot show a further capture. Throws a {@link RefusedException}. */
+    @Nullable
+    FoundPayment findFurtherCapture(Payment stored) {
+        Payment.ProviderRef at = stored.providerRef();
+        return mayHaveFurtherCapture(stored)
+                ? findWithinReadQuota(
+                        new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()))
+                : null;
     }
 
     /**
-     * Stores what the provider has captured, refunded and lost in disputes by now, as far as the provider can be asked. Returns the refusal
-     * if it does not show the payment.
+     * Brings a registered payment up to date, as far as its provider can be asked. Returns whether its records may have changed. Throws a
+     * {@link RefusedException} if the provider does not show the payment.
+     *
+     * @param found what the provider has just shown, whose further capture is stored; null if it was not asked
+     * @param withRefunds whether to read and store the payment's refunds and disputes too
      */
-    RegisterAnswer refreshBalance(StoredPayment stored) {
-        Payment payment = stored.payment();
-        RegisterAnswer answer =
-                mayHaveFurtherCapture(payment) ? refreshCapture(payment) : new RegisterAnswer.AlreadyRegistered(stored);
-        if (!(answer instanceof RegisterAnswer.AlreadyRegistered(StoredPayment current))
-                || !canLookUp(payment.providerRef().provider())) {
-            return answer;
+    boolean catchUp(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
+        Payment current =
+                found != null && mayHaveFurtherCapture(stored) ? withHigherCapture(stored, found.captured()) : stored;
+        boolean hasFurtherCapture = !current.equals(stored);
+        if (hasFurtherCapture) {
+            intake.register(current);
         }
-        return RegisterAnswer.catchingRefusal(() -> {
-            reader.storeWithDiscrepancies(fetchOrRefuse(current.payment(), List.of()));
-            return withCurrentBalance(answer, payment);
-        });
+        boolean isRead = withRefunds && canLookUp(stored.providerRef().provider());
+        if (isRead) {
+            reader.storeWithDiscrepancies(fetchOrRefuse(current, List.of()));
+        }
+        return hasFurtherCapture || isRead;
     }
 
     private Payment resolvePayment(ValidPaymentRequest request) {
@@ -353,10 +362,12 @@ public final class Registrations {
     private @Nullable FoundPayment findIfNeeded(ValidPaymentRequest request) {
         ValidPaymentRequest.ProviderRef ref = request.providerRef();
         boolean isNeeded = requireGateway(ref).isOtherFormOfId(ref.providerPaymentId()) || request.captured() == null;
-        return isNeeded && canLookUp(ref.provider())
-                ? withinReadQuota(ref.provider(), 1, () -> Optional.ofNullable(findAtProvider(ref)))
-                        .orElse(null)
-                : null;
+        return isNeeded && canLookUp(ref.provider()) ? findWithinReadQuota(ref) : null;
+    }
+
+    private @Nullable FoundPayment findWithinReadQuota(ValidPaymentRequest.ProviderRef ref) {
+        return withinReadQuota(ref.provider(), 1, () -> Optional.ofNullable(findAtProvider(ref)))
+                .orElse(null);
     }
 
     /** Validates the payment. The provider's id and amount, if {@code found}, replace the request's. */

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch's check asks the provider, and whose word counts. Unless a test says otherwise, each payment has 100.00 captured. */
 @Tag("service")
@@ -123,6 +125,39 @@ class BatchReadsTest {
         assertThat(shop.lines(id))
                 .extracting(LineResult::code)
                 .containsExactly("balance_undecided", "balance_undecided");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_line_that_fits_only_if_a_pending_refund_fails_is_undecided(boolean isRegistered) {
+        askProvider();
+        provider.make(null, 6_000).status = ReportedRefund.Status.PENDING;
+        isTotalSure = false;
+        if (isRegistered) {
+            register(ACCOUNT, 10_000);
+        }
+
+        long id = shop.checked(
+                ANN, List.of(carrying("a", "order-1", ACCOUNT, 3_000L), carrying("b", "order-1", ACCOUNT, 2_000L)));
+
+        assertThat(shop.lines(id).getLast().code()).isEqualTo("balance_undecided");
+    }
+
+    @Test
+    void a_refund_whose_failure_no_webhook_has_reported_settles_no_line() {
+        askProvider();
+        register(ACCOUNT, 10_000);
+        DashboardProvider.Refund byHand = provider.make(null, 10_000);
+        refunded.put(ACCOUNT, 10_000L);
+        assertThat(shop.lines(shop.checked(ANN, List.of(line("before", "order-1", null)))))
+                .extracting(LineResult::verdict)
+                .containsExactly(LineVerdict.ALREADY_REFUNDED);
+        byHand.status = ReportedRefund.Status.FAILED;
+        refunded.clear();
+
+        long id = shop.checked(ANN, List.of(line("after", "order-1", null)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("balance_undecided");
     }
 
     @Test

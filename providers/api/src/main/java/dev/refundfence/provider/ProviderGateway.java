@@ -70,6 +70,27 @@ public interface ProviderGateway {
             this(providerPaymentId, captured, null);
         }
 
+        /**
+         * For a provider whose refunded total includes pending refunds. The total is sure only if the refunds that were listed after it
+         * have all ended, and the succeeded ones add up to it. For example, a pending 45.00 may fail between the two requests.
+         */
+        public static FoundPayment of(
+                String providerPaymentId, Money captured, long totalMinor, List<ProviderEvent> allRefunds) {
+            long succeededMinor = 0;
+            for (ProviderEvent event : allRefunds) {
+                ReportedRefund refund = event.refund();
+                if (refund == null || !refund.status().hasEnded()) {
+                    return new FoundPayment(providerPaymentId, captured);
+                }
+                if (refund.status() == ReportedRefund.Status.SUCCEEDED && refund.amount() != null) {
+                    succeededMinor += refund.amount().minor();
+                }
+            }
+            return succeededMinor == totalMinor
+                    ? new FoundPayment(providerPaymentId, captured, totalMinor)
+                    : new FoundPayment(providerPaymentId, captured);
+        }
+
         /** For a provider whose one reply also serves {@link #readPayment}. */
         public static FoundPayment of(String providerPaymentId, PaymentRead.Described shown) {
             RefundedTotal total = shown.total();

@@ -84,6 +84,17 @@ class PaymentsWithAPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "mollie"})
+    void nor_is_a_total_whose_refund_fails_before_it_is_listed(String name) throws Exception {
+        start(name);
+        fake.refundInDashboard(payment, PART.minor());
+        fake.setStatusOfAllRefunds(payment, "pending");
+        fake.observeRequestsAndReplies((request, reply) -> fake.setStatusOfAllRefunds(payment, "failed"));
+
+        assertThat(gateway.findPayment(payment).refundedMinor()).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stripe", "mollie"})
     void a_further_capture_raises_the_amount(String name) throws Exception {
         start(name);
         fake.captureFirstPart(payment, PART.minor(), WHOLE.minor(), WHOLE.currency());

@@ -19,11 +19,15 @@ public final class AllThatIsLeft {
      */
     public static boolean isUndecided(PaymentBooks books, boolean isDisputed) {
         PaymentBooks.BalanceBreakdown balance = books.balance();
-        return balance.reserved() > 0
-                || (balance.reported() > 0 && !isDisputed)
-                || books.outflows().stream()
-                        .anyMatch(outflow ->
-                                outflow.kind() == OutflowKind.REFUND && outflow.lowersBalance() && outflow.isPending());
+        return balance.reserved() > 0 || (balance.reported() > 0 && !isDisputed) || hasRefundThatMayFail(books);
+    }
+
+    /** Whether a refund lowers the balance although it is pending, or although an unchecked report says that it has come back. */
+    public static boolean hasRefundThatMayFail(PaymentBooks books) {
+        return books.outflows().stream()
+                .anyMatch(outflow -> outflow.kind() == OutflowKind.REFUND
+                        && outflow.lowersBalance()
+                        && (outflow.isPending() || outflow.mayHaveComeBack()));
     }
 
     /** The amount; zero if nothing is left. For example, it is 100.00 although an open dispute has taken 40.00, which a win returns. */
@@ -63,13 +67,8 @@ public final class AllThatIsLeft {
         return olderMinor + refund.amountMinor() <= books.captured().minor() ? older : List.of();
     }
 
-    // A batch's check stores nothing about an unregistered payment. So a line goes by the provider's date too, and by
-    // the sum alone where there is no date.
     private static boolean isOlder(Outflow outflow, Refund refund) {
         return outflow.learntAt().isBefore(refund.acceptedAt())
-                || (refund.batch() != null
-                        && outflow.kind() == OutflowKind.REFUND
-                        && (outflow.createdNoLaterThan() == null
-                                || outflow.wasPaidOrKnownBefore(refund.requestedAt())));
+                || (refund.batch() != null && outflow.mayHaveBeenInTotalAt(refund.requestedAt()));
     }
 }

@@ -55,9 +55,7 @@ record ConfirmedMoney(PaymentBooks books) {
                     && outflow.learntAt().isBefore(batch.uploadedAt());
         }
         return outflow.learntAt().isBefore(batch.uploadedAt())
-                || (outflow.kind() == OutflowKind.REFUND
-                        && (outflow.createdNoLaterThan() == null || outflow.wasPaidOrKnownBefore(batch.uploadedAt()))
-                        && everCountedOutsideMinor() <= shownMinor);
+                || (outflow.mayHaveBeenInTotalAt(batch.uploadedAt()) && everCountedOutsideMinor() <= shownMinor);
     }
 
     // The check stores nothing, so of a payment that was not registered it has kept only the provider's refunded sum.

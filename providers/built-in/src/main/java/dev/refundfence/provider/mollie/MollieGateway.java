@@ -143,18 +143,10 @@ final class MollieGateway extends HttpGateway {
         boolean wasChargedBack =
                 amountOrZero(payment, "amountChargedBack", captured).minor() > 0;
         long refunded = amountOrZero(payment, "amountRefunded", captured).minor();
-        boolean isSure = !wasChargedBack && (refunded == 0 || haveAllRefundsEnded(id));
-        return new FoundPayment(id, captured, isSure ? refunded : null);
-    }
-
-    /** {@code amountRefunded} includes pending refunds, which may still fail. Only the list shows them. */
-    private boolean haveAllRefundsEnded(String paymentId) throws PaymentReadException {
         List<ProviderEvent> refunds = new ArrayList<>();
-        return fetchRefundsInto(paymentPath(paymentId), refunds)
-                && !refunds.isEmpty()
-                && refunds.stream()
-                        .allMatch(event -> event.refund() != null
-                                && event.refund().status().hasEnded());
+        return !wasChargedBack && (refunded == 0 || fetchRefundsInto(paymentPath(id), refunds))
+                ? FoundPayment.of(id, captured, refunded, refunds)
+                : new FoundPayment(id, captured);
     }
 
     @Override

@@ -86,12 +86,7 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        // Pass null for the PaymentHint of each listed refund, because a hint would make the application read this
-        // payment again.
-        List<ProviderEvent> refunds = payment.listedRefunds.stream()
-                .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
-                .toList();
-        return new PaymentResult(read, refunds, payment.disputes);
+        return new PaymentResult(read, payment.listedRefundsAsEvents(), payment.disputes);
     }
 
     /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a second if anything is refunded. */
@@ -126,18 +121,16 @@ final class StripePayments {
                         && (refunded == 0 || charge.uncapturedAmount() == 0)
                 ? StripeAmounts.fromWire(refunded, captured.currency())
                 : null;
-        boolean isSure = total != null && (total.minor() == 0 || haveAllRefundsEnded());
-        return new FoundPayment(storedId, captured, total != null && isSure ? total.minor() : null);
+        return total != null && (total.minor() == 0 || fetchAndAddRefunds())
+                ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
+                : new FoundPayment(storedId, captured);
     }
 
-    /** The refunded total includes pending refunds, which may still fail. Only the list shows them. */
-    private boolean haveAllRefundsEnded() throws PaymentReadException {
-        return fetchAndAddRefunds()
-                && !listedRefunds.isEmpty()
-                && listedRefunds.stream()
-                        .allMatch(item -> Objects.requireNonNull(item.parseRefund())
-                                .mappedStatus()
-                                .hasEnded());
+    // They get no PaymentHint, because a hint would make the application read this payment again.
+    private List<ProviderEvent> listedRefundsAsEvents() {
+        return listedRefunds.stream()
+                .map(item -> Objects.requireNonNull(StripeReplies.toEvent(item.string("id"), item, null)))
+                .toList();
     }
 
     /**
