@@ -157,6 +157,18 @@ class BatchCheckTest {
     }
 
     @Test
+    void a_ready_line_shows_that_there_is_no_outage_so_that_more_than_ten_lines_can_be_refused() {
+        failReadsOf(id -> !id.equals("debit-11"));
+        long id = shop.upload(ANN, linesForAll(12));
+
+        for (int minute = 0; minute < 13; minute++) {
+            checkAMinuteLater();
+        }
+
+        assertThat(shop.batch(id).checkedLines()).isEqualTo(12);
+    }
+
+    @Test
     void lines_that_need_no_read_do_not_let_an_outage_refuse_more() {
         failReadsOf(any -> true);
         List<BatchLine.Request> lines = new ArrayList<>();

@@ -202,6 +202,21 @@ class UnpaidLinesTest {
     }
 
     @Test
+    void lines_are_not_marked_as_handled_before_a_new_failure_is_counted() {
+        long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
+        shop.runWithoutSends();
+        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+
+        // The first click finds that a count is due, and the second that it is under way.
+        for (int click = 0; click < 2; click++) {
+            assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Refused.class);
+        }
+
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+    }
+
+    @Test
     void a_key_that_was_marked_as_handled_gets_no_successor_from_another_upload() {
         shop.batches.markHandled(cancelledWithItsFirstLinesQueued(tickets(1)), "ann", 1, "paid by bank transfer");
 
