@@ -395,10 +395,14 @@ public final class RefundIntake {
      */
     private static boolean mayRepeatRequestLostInFailover(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
+        // A line has fitted at its check, so it is looked up even if newer refunds have taken its room.
+        if (batch != null && batch.terms().mayHaveRunBeforeFailover()) {
+            return true;
+        }
         PaymentsRecord row = payment.row();
         return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
-                && ((batch != null && batch.terms().mayHaveRunBeforeFailover())
-                        || (operator == null && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt)));
+                && operator == null
+                && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
     }
 
     /** A request with its amount. {@code refusalOfAll}: why "all" has no amount; the request then has the captured one, for its record. */

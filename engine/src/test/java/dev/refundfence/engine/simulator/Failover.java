@@ -25,6 +25,7 @@ final class Failover {
     private final Desk desk;
     private final Registrar registrar;
     private final ChangeOver changeOver;
+    private final BatchFiles batches;
     private final Map<Payout, Known> knownToReplica = new HashMap<>();
     private boolean replicaIsBehind;
     private int replicasLastLine;
@@ -40,7 +41,9 @@ final class Failover {
             Shop shop,
             Desk desk,
             Registrar registrar,
-            ChangeOver changeOver) {
+            ChangeOver changeOver,
+            BatchFiles batches) {
+        this.batches = batches;
         this.registrar = registrar;
         this.changeOver = changeOver;
         this.truth = truth;
@@ -51,13 +54,14 @@ final class Failover {
         this.desk = desk;
     }
 
-    /** While commits are being lost, no operator acts, the shop reports no dispute, and only hours pass. */
+    /** While commits are being lost, operators only start and cancel batches, the shop reports no dispute, and only hours pass. */
     boolean allows(Move move) {
         return !replicaIsBehind
                 || switch (move.kind()) {
                     case ASK, CANCEL, OTHER_PAYMENT, NEXT_SEND, COMPLETE, RETURN, TAKE_BACK, DASHBOARD -> true;
                     case WEBHOOKS, DELIVER, LOOK_UPS, STALL, WAKE, CRASH, FAILOVER -> true;
                     case OLD_REFUND, DECLARE, REPLAY, CARRY, CAPTURE_MORE, REPEAT_FIRST_PARCEL -> true;
+                    case START_BATCH, RUN_BATCH, CANCEL_BATCH, ASK_FOR_ALL, ASK_AS_SEEN, CLICK_AGAIN -> true;
                     case DISPUTE, END_DISPUTE, REOPEN -> !story.isAt(Brand.TAPPAY);
                     case WAIT -> !move.how().endsWith("d");
                     default -> false;
@@ -70,6 +74,7 @@ final class Failover {
         }
         shop.listen();
         workers.product.stopReplica();
+        batches.stopReplica();
         replicaIsBehind = true;
         replicasWebhooks = workers.delivered.size();
         truth.requests.forEach(request -> request.isOnReplica = !request.heard.isUnpaid());
@@ -99,7 +104,9 @@ final class Failover {
         truth.now = truth.now.plus(Duration.ofMinutes(1));
         lost.forEach(request -> request.acceptedAt = 0);
         registrar.registerAgain();
-        shop.repeatAfterFailover(lost);
+        batches.loseCommits();
+        shop.repeatAfterFailover(
+                lost.stream().filter(request -> !request.isLine).toList());
         truth.hasGap = desk.hasGap();
         workers.product.sweep();
         return true;

@@ -22,7 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Checks the invariants M1 to M8 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation of them. */
+/** Checks the invariants M1 to M8, M13 and M15 (docs/how-to/test.md) against the {@link Truth}. A story ends at its first violation of them. */
 final class MoneyJudge {
 
     /** A payout that the provider made this long before a request was not made because of it. */
@@ -77,6 +77,9 @@ final class MoneyJudge {
         }
         if (request.heard == Heard.CANCELLED || request.cancelIsRemembered) {
             broken("M2 a send begins after its caller's cancel", send);
+        }
+        if (request.firstClick != null && !request.firstClick.heard.isUnpaid()) {
+            broken("M15 a second click is sent", send);
         }
         if (isKnownAsDisputed(request.payment())) {
             broken("M2 a send begins while the payment is disputed", send);
@@ -282,6 +285,10 @@ final class MoneyJudge {
     /** A request is refused for another cause than the daily limit, and not by a stored refusal. */
     void refused(Request request, Plan plan) {
         int payment = request.payment();
+        if (request.isForAll) {
+            refusedAll(request, plan);
+            return;
+        }
         long taken = knowledge.mostTaken(payment, plan);
         if (taken + request.cents <= truth.stated[payment]
                 && !violations.excuse(knowledge.excuse(payment, plan))
@@ -292,8 +299,57 @@ final class MoneyJudge {
         }
     }
 
+    /** "All" may be refused only if nothing is left, or other money may still come back. */
+    private void refusedAll(Request request, Plan plan) {
+        int payment = request.payment();
+        boolean isUndecided = truth.requestsOf(payment).stream().anyMatch(plan::isOpen)
+                || truth.hasPayout(
+                        payment,
+                        payout -> payout.mayCount()
+                                && (payout.status != Status.PAID || !payout.statusIsTold)
+                                && (payout.toldAt > 0 || payout.status != Status.PAID));
+        if (!isUndecided
+                && knowledge.mostGone(payment) < truth.captured[payment]
+                && !violations.excuse(knowledge.excuse(payment, plan))
+                && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
+            violations.add("M13 a request for all is refused although money is left", request.key);
+        }
+    }
+
+    /** Money that is only reserved, or is known to be pending, may still come back, so it is no reason to pay less. */
+    private void acceptedAll(Request request, Plan plan) {
+        int payment = request.payment();
+        // Where the payment can be read, the product must have asked whether a refund has come back.
+        long gone = story.showsCapture()
+                ? truth.gone(payment, payout -> payout.status == Status.PAID || !payout.isRefund())
+                : truth.payoutsOf(payment, payout -> payout.mayCount() && payout.status != Status.PENDING).stream()
+                        .mapToLong(payout -> payout.cents)
+                        .sum();
+        long left = truth.captured[payment] - gone - request.cents;
+        if (left > 0 && !violations.excuse(knowledge.excuse(payment, plan))) {
+            violations.add("M13 a request for all that is left leaves money behind", euros(left));
+        }
+    }
+
+    /** {@code balance}: what the shop could read just before. */
+    void refusedForItsBalance(Request request, long balance) {
+        if (balance == request.seenCents && !request.didNotFit && !request.isForAll) {
+            violations.add("M15 a request is refused although it has seen the true balance", request.key);
+        }
+        if (!truth.sentFor(request).isEmpty()) {
+            broken("M15 a request that was paid is refused for its balance", request.key);
+        }
+    }
+
     void accepted(Request request, Plan plan) {
         int payment = request.payment();
+        // After a failover it is accepted only to be looked up, and its send is judged.
+        if (request.firstClick != null && truth.failedOverAt == null) {
+            broken("M15 a second click is accepted", request.key);
+        }
+        if (request.isForAll) {
+            acceptedAll(request, plan);
+        }
         long taken = knowledge.leastTaken(payment, plan);
         if (taken > truth.captured[payment] && !mayLackMoney(payment, plan)) {
             violations.add(

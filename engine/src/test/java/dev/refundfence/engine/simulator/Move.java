@@ -98,10 +98,14 @@ record Move(Kind kind, String how, int which) {
         START_BATCH(100, 15, ""),
         RUN_BATCH(100, 15, "fully fully step"),
         CANCEL_BATCH(40, 4, ""),
-        CORRECT_BATCH(80, 10, "same all again");
+        CORRECT_BATCH(80, 10, "same all again"),
+        // Single requests that depend on the balance
+        ASK_FOR_ALL(50, 6, "unseen seen"),
+        ASK_AS_SEEN(50, 6, "30 30 25 70"),
+        CLICK_AGAIN(100, 10, "");
 
         /** These occur only in the themes of batches. */
-        static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CORRECT_BATCH);
+        static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CLICK_AGAIN);
 
         /** These occur only in the themes of a shop with a past. */
         static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);

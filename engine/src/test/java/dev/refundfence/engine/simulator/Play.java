@@ -80,8 +80,8 @@ final class Play implements Workers.Surroundings {
         changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
-        failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver);
         batches = new BatchFiles(truth, story, provider, product, registrar, shop, money, violations);
+        failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver, batches);
     }
 
     Result play() {
@@ -186,6 +186,9 @@ final class Play implements Workers.Surroundings {
             case RUN_BATCH -> batches.run(move);
             case CANCEL_BATCH -> batches.cancel(move);
             case CORRECT_BATCH -> batches.uploadCorrected(move);
+            case ASK_FOR_ALL -> shop.askForAll(move);
+            case ASK_AS_SEEN -> shop.askAsSeen(move);
+            case CLICK_AGAIN -> shop.clickAgain(move);
         };
     }
 

@@ -170,6 +170,7 @@ class Product {
         REFUSED,
         /** Refused for good under this key. */
         TOO_LARGE,
+        BALANCE_CHANGED,
         OVER_DAILY_LIMIT
     }
 
@@ -395,19 +396,33 @@ class Product {
         var asked = new ValidRefundRequest(
                 key(request),
                 payment == null ? paymentId(request.payment()) : payment.paymentId(),
-                money(request.inKronur, request.cents),
+                money(request.inKronur, request.isForAll ? 0 : request.cents),
                 ValidRefundRequest.Extras.NONE,
-                payment);
+                payment,
+                request.isForAll,
+                seenBalance(request));
         return switch (requests.accept(asked, operator)) {
             case AcceptAnswer.Refused refused ->
                 switch (refused.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
                     case EXCEEDS_REFUNDABLE -> Acceptance.TOO_LARGE;
+                    case BALANCE_CHANGED -> Acceptance.BALANCE_CHANGED;
                     default -> Acceptance.REFUSED;
                 };
             case AcceptAnswer.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
             default -> Acceptance.ACCEPTED;
         };
+    }
+
+    /** Null if the request names none. */
+    Long seenBalance(Request request) {
+        return request.seenCents;
+    }
+
+    /** The amount of an accepted refund. */
+    long centsOf(Request request) {
+        String query = "SELECT amount_minor FROM refund_jobs WHERE operation_key = '" + request.key + "'";
+        return stage.observe(query, row -> row.getLong(1)).getFirst();
     }
 
     PaymentRead read(PaymentQuery query) {

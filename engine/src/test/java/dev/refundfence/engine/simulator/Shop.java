@@ -91,15 +91,70 @@ final class Shop {
     }
 
     boolean askFor(int debt, long cents) {
+        return !isAskedFor(debt) && submit(newRequest(debt, cents));
+    }
+
+    /** The shop reads the payment's balance, and names that in its request. */
+    boolean askAsSeen(Move move) {
+        int debt = truth.debt(move.which() % Truth.SHOP_DEBTS);
+        return !isAskedFor(debt) && submitAsSeen(newRequest(debt, move.cents()));
+    }
+
+    boolean askForAll(Move move) {
+        int debt = truth.debt(Truth.REST_DEBT);
+        if (isAskedFor(debt)) {
+            return false;
+        }
+        Request request = truth.request(Asker.SHOP, debt, Truth.CAPTURED);
+        request.isForAll = true;
+        truth.say("The shop asks for all that is left as " + request.key + ".");
+        return move.how().equals("seen") ? submitAsSeen(request) : submit(request);
+    }
+
+    /**
+     * A clerk repeats a request under a new key, from the page with the old balance. A seen balance is a sum (docs/explanation/limits.md),
+     * so this is played only while nothing has come back to the payment.
+     */
+    boolean clickAgain(Move move) {
+        listen();
+        Request first = move.pick(truth.requests(request -> request.seenCents != null
+                && request.acceptedAt > 0
+                && request.seenCents > 0
+                && !truth.hasPayout(request.payment(), payout -> !payout.isLive())
+                && truth.requestsOf(request.payment()).stream()
+                        .noneMatch(other -> other.firstClick == request
+                                || other.isLostLine
+                                || (other.acceptedAt > 0 && other.heard.isUnpaid()))));
+        if (first == null) {
+            return false;
+        }
+        Request second = truth.request(Asker.SHOP, first.debt, first.cents);
+        second.isForAll = first.isForAll;
+        second.seenCents = first.seenCents;
+        second.firstClick = first;
+        truth.say("A clerk clicks again, and repeats %s as %s.".formatted(first.key, second.key));
+        return submit(second);
+    }
+
+    private boolean isAskedFor(int debt) {
         if (!truth.requests(request -> request.debt == debt).isEmpty()) {
             listen();
         }
-        if (!truth.requests(request -> request.debt == debt && !request.heard.isUnpaid() && request.asker == Asker.SHOP)
-                .isEmpty()) {
-            return false;
-        }
+        return !truth.requests(
+                        request -> request.debt == debt && !request.heard.isUnpaid() && request.asker == Asker.SHOP)
+                .isEmpty();
+    }
+
+    private Request newRequest(int debt, long cents) {
         Request request = truth.request(Asker.SHOP, debt, cents);
         truth.say("The shop asks for %s for debt %d as %s.".formatted(euros(cents), debt, request.key));
+        return request;
+    }
+
+    private boolean submitAsSeen(Request request) {
+        registrar.register(request.payment());
+        request.seenCents = product.refundable(request.payment()).orElseThrow();
+        truth.say("  It has seen a balance of " + euros(request.seenCents) + ".");
         return submit(request);
     }
 
@@ -189,13 +244,27 @@ final class Shop {
         if (!truth.requests(other -> other.acceptedAt > 0).isEmpty()) {
             listen();
         }
-        request.needsApproval = needsApproval(request.asker, payment, request.cents);
+        long unapproved = unapproved(payment);
+        Long balance =
+                request.seenCents == null ? null : product.refundable(payment).orElseThrow();
         Acceptance answer = registrar.ask(request);
+        if (request.isForAll && answer == Acceptance.ACCEPTED) {
+            request.cents = product.centsOf(request);
+            truth.say("  That is " + euros(request.cents) + ".");
+        }
+        request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
         boolean wasPaid = request.heard == Heard.SUCCEEDED;
         if (answer == Acceptance.ACCEPTED) {
             request.heard = wasPaid ? request.heard : Heard.ACCEPTED;
             request.acceptedAt = truth.lines.size();
             judge.accepted(request, product.plan());
+            return true;
+        }
+        if (answer == Acceptance.BALANCE_CHANGED) {
+            truth.say("  It is refused, because the balance has changed.");
+            judge.refusedForItsBalance(request, balance);
+            request.heard = wasPaid ? request.heard : Heard.REFUSED;
+            request.didNotFit = true;
             return true;
         }
         request.heard = wasPaid ? request.heard : Heard.REFUSED;
@@ -220,8 +289,11 @@ final class Shop {
     }
 
     boolean needsApproval(Asker asker, int payment, long cents) {
-        long unapproved = truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
-        return asker == Asker.OPERATOR || cents + unapproved > Truth.THRESHOLD;
+        return asker == Asker.OPERATOR || cents + unapproved(payment) > Truth.THRESHOLD;
+    }
+
+    private long unapproved(int payment) {
+        return truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
     }
 
     private static boolean isUnapproved(Request request) {
@@ -234,7 +306,10 @@ final class Shop {
     }
 
     private static boolean isCancellable(Request request) {
-        return request.asker == Asker.SHOP && request.heard == Heard.ACCEPTED && !request.cancelIsRemembered;
+        return request.asker == Asker.SHOP
+                && request.heard == Heard.ACCEPTED
+                && !request.cancelIsRemembered
+                && !request.isLostLine;
     }
 
     private boolean cancel(Request request) {

@@ -157,6 +157,25 @@ class SimulatorTest {
         }
     }
 
+    @Test
+    void a_product_that_ignores_the_seen_balance_accepts_a_second_click() {
+        try (Simulator simulator = new Simulator(SimulatorTest::ignoringSeenBalances)) {
+            assertThat(simulator
+                            .play(Story.parse("stripe,ask_as_seen:30,click_again"))
+                            .symptoms())
+                    .containsExactly("M15 a second click is accepted");
+        }
+    }
+
+    private static Product ignoringSeenBalances(Stage stage, Story story, Truth truth, Product.Wire wire) {
+        return new Product(stage, story, truth, wire) {
+            @Override
+            Long seenBalance(Truth.Request request) {
+                return null;
+            }
+        };
+    }
+
     private static Product sendingUnfenced(Stage stage, Story story, Truth truth, Product.Wire wire) {
         return new Product(stage, story, truth, wire) {
             @Override

@@ -60,7 +60,13 @@ enum Theme {
     MONEY_RETURNS(2, "next_send? ask:25@2 dashboard? batch return? ask? start_batch run_batch", "return correct_batch"),
     WRONG_FILE(3, "pause batch start_batch run_batch cancel_batch batch start_batch? resume?", "correct_batch"),
     LINE_IN_TROUBLE(2, "next_send stall? batch start_batch run_batch cancel_batch?", "wake wait correct_batch"),
-    BATCH_IN_FAILOVER(1, "batch start_batch? replica_stops ask? failover cancel_batch? start_batch?", "ask wait");
+    BATCH_IN_FAILOVER(1, "batch start_batch? replica_stops ask? failover cancel_batch? start_batch?", "ask wait"),
+    LOST_BATCH_COMMITS(
+            4,
+            "next_send? batch start_batch? replica_stops start_batch run_batch cancel_batch? ask? failover cancel_batch?",
+            "ask wait correct_batch"),
+    ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? replica_stops? ask_for_all", "return failover"),
+    SECOND_CLICK(2, "next_send? replica_stops? ask_as_seen dashboard? failover? click_again", "cancel failover");
 
     /** Each has seeds of its own, so that a new theme changes no story of the other families. */
     enum Family {

@@ -27,6 +27,9 @@ final class Truth {
     /** The shop's debts are the first of each payment. */
     static final int SHOP_DEBTS = 3;
 
+    /** What a single request for all that is left asks for. */
+    static final int REST_DEBT = 3;
+
     static final int GOODWILL_DEBT = 8;
 
     /** Debts 0 to 9 are the first payment's, and 10 to 19 the second's. */
@@ -164,8 +167,20 @@ final class Truth {
         final String key;
         final Asker asker;
         final int debt;
-        final long cents;
         final Instant askedAt;
+
+        /** For all that is left: what the product has made of that, or the captured amount until then. */
+        long cents;
+
+        /** Whether it is a single request for all that is left. */
+        boolean isForAll;
+
+        /** The refundable balance that it names; null if none. */
+        Long seenCents;
+
+        /** The request that it repeats under a new key, with the same seen balance; null if none. */
+        Request firstClick;
+
         Heard heard = Heard.REFUSED;
         long heardCents;
 
@@ -186,6 +201,9 @@ final class Truth {
 
         /** Whether it is a line of a batch. */
         boolean isLine;
+
+        /** Whether it is a line whose acceptance a failover has lost, and that has not been accepted again. */
+        boolean isLostLine;
 
         boolean isOfCancelledBatch;
 
