@@ -6,7 +6,6 @@ import java.util.List;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.context.properties.ConfigurationPropertiesScan;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
 /** The Spring Boot application behind {@code ./refunds serve}. Several instances can run side by side. */
@@ -19,7 +18,7 @@ public class Application {
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(Application.class);
         application.addInitializers(context -> {
-            List<String> errors = SettingsCheck.validate(Binder.get(context.getEnvironment()));
+            List<String> errors = SettingsCheck.validate(SettingsCheck.settingsOf(context.getEnvironment()));
             if (!errors.isEmpty()) {
                 throw StartRefusedException.wrongConfiguration(errors);
             }

@@ -54,6 +54,9 @@ public class LedgerApplication {
 
     /** Reads ledger.yml, not application.yml, because the ledger may share a class path with an application that has its own. */
     static SpringApplicationBuilder builder(WebApplicationType type) {
-        return new SpringApplicationBuilder(LedgerApplication.class).web(type).properties("spring.config.name=ledger");
+        return new SpringApplicationBuilder(LedgerApplication.class)
+                .web(type)
+                .properties("spring.config.name=ledger")
+                .initializers(context -> LedgerProperties.refuseUnknownOrMalformed(context.getEnvironment()));
     }
 }

@@ -1,5 +1,8 @@
 package dev.refundfence.ledger;
 
+import dev.refundfence.http.settings.KnownSettings;
+import dev.refundfence.http.settings.ServiceLinks;
+import dev.refundfence.http.settings.StrictBinder;
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.signature.CallerSecrets;
 import dev.refundfence.signature.SignatureVerifier;
@@ -10,11 +13,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
  * The ledger's settings: the applications that may call it, and how old their request signatures may be.
@@ -67,6 +73,18 @@ record LedgerProperties(
 
     /** The validated settings. {@code webhooks} is keyed by the caller's name, and omits callers without a webhook. */
     record ValidatedSettings(SignatureVerifier verifier, Map<String, Webhook> webhooks) {}
+
+    /** Throws a {@link LedgerStartException} that lists every unknown name, and every value of the wrong form, if there are any. */
+    static void refuseUnknownOrMalformed(ConfigurableEnvironment environment) {
+        ServiceLinks.hide(environment, "ledger");
+        var binder = new StrictBinder(Binder.get(environment));
+        binder.bind("ledger", LedgerProperties.class);
+        Set<String> variables = Set.of("LEDGER_DB_URL", "LEDGER_DB_USER", "LEDGER_DB_PASSWORD");
+        binder.refuseUnknown(new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
+        if (!binder.errors().isEmpty()) {
+            throw LedgerStartException.invalidSettings(String.join("; ", binder.errors()));
+        }
+    }
 
     /** Throws a {@link LedgerStartException} that lists every validation error, if there are any. */
     ValidatedSettings validate() {

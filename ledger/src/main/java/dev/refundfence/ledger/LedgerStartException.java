@@ -11,7 +11,7 @@ public final class LedgerStartException extends RuntimeException {
             "Start MySQL 8.4 or newer (or MariaDB 11.4 or newer), or point the ledger at one:"
                     + " LEDGER_DB_URL=jdbc:mysql://host:port/schema, LEDGER_DB_USER, LEDGER_DB_PASSWORD.";
     private static final String SETTINGS_FIX = "Give each caller a secret that it shares with the ledger, for a caller"
-            + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32).";
+            + " named shop: LEDGER_CALLERS_SHOP_SECRETS_0=$(openssl rand -hex 32). See docs/reference/settings.md.";
 
     /**
      * The exit status when the database is unreachable or unsuitable. {@code main} exits with it directly, because Spring's exit code

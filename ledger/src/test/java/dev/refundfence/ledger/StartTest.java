@@ -168,10 +168,21 @@ class StartTest {
         assertThat(verify(schema)).endsWith("exit 3\n");
     }
 
+    @Test
+    void misspelt_setting_and_duration_without_a_unit_stop_the_start() {
+        assertThatThrownBy(() -> LedgerApplication.start(
+                        "--ledger.callers.shop.webhooks.url=https://hidden", "--ledger.signature-window=300"))
+                .isInstanceOf(LedgerStartException.class)
+                .hasMessageContaining("the nearest one is ledger.callers.shop.webhook.url")
+                .hasMessageContaining("must be a duration with its unit")
+                .hasMessageNotContaining("hidden");
+    }
+
     /** The step of a start that checks the settings. */
     private static void check(String... settings) {
         StandardEnvironment environment = new StandardEnvironment();
         environment.getPropertySources().addFirst(new SimpleCommandLinePropertySource(settings));
+        LedgerProperties.refuseUnknownOrMalformed(environment);
         LedgerProperties bound = Binder.get(environment).bindOrCreate("ledger", LedgerProperties.class);
         bound.validate();
     }

@@ -156,8 +156,8 @@ final class ApiClient {
             return Objects.requireNonNull(request.exchange((sent, response) -> readReply(response, file)));
         } catch (ResourceAccessException failure) {
             String message = failure.getCause() instanceof ConnectException
-                    ? "nobody answers at " + url
-                            + "; set REFUNDS_URL to where the application is, or start it with ./refunds up"
+                    ? "nobody answers at " + url + "; set REFUNDS_URL to where the application is"
+                            + LocalStack.orStartOne()
                     : "no answer from " + url + " to " + method + " " + basePath + path + " ("
                             + failure.getMostSpecificCause()
                             + "); it may have been carried out, and repeating it is safe";

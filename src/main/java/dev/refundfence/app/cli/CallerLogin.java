@@ -28,7 +28,7 @@ record CallerLogin(String url, String caller, String secret) {
                         + (caller == null ? "REFUNDS_CALLER to its name" : "")
                         + (caller == null && secret == null ? " and " : "")
                         + (secret == null ? "REFUNDS_SECRET to what it signs with" : "")
-                        + ", or start a stack with ./refunds up, which has a caller"));
+                        + LocalStack.orStartOne()));
     }
 
     ApiClient apiClient() {

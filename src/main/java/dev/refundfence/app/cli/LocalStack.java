@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
 
 /**
  * Reads the address and the logins of the local stack, the application and its services as {@code ./refunds up} started them, so that
@@ -76,16 +77,31 @@ public final class LocalStack {
                 .map(owner -> new LocalStack(folder, stackProperties));
     }
 
-    /** The application's URL, without a trailing slash: {@code REFUNDS_URL}, else the running stack's, else port 8080 of this machine. */
+    /** Advice to append to an error; empty unless the launcher started this process, because a jar or an image has no {@code up}. */
+    static String orStartOne() {
+        return System.getProperty("refunds.home") == null ? "" : ", or start a stack with ./refunds up";
+    }
+
+    /**
+     * The application's URL, without a trailing slash: {@code REFUNDS_URL}, else the running stack's, else where {@code serve} listens with
+     * this machine's settings. No file can name another host, because a stray {@code application.yml} could then get an operator's password.
+     */
     static String applicationUrl(Map<String, String> environment, Path folder) {
-        String url = environment.getOrDefault(
-                "REFUNDS_URL", findRunning(folder).flatMap(LocalStack::address).orElse("http://127.0.0.1:8080"));
+        String url = Optional.ofNullable(environment.get("REFUNDS_URL"))
+                .or(() -> findRunning(folder).flatMap(LocalStack::address))
+                .orElseGet(() -> urlOnThisMachine(SettingArguments.read()));
         if (!url.matches("https?://[^/?#]+(/[\\w.~-]+)*/*")) {
             throw new IllegalArgumentException(
                     "REFUNDS_URL must be like http://127.0.0.1:8080, or https://host/path without a query, but is "
                             + url);
         }
         return url.replaceFirst("/+$", "");
+    }
+
+    static String urlOnThisMachine(Binder settings) {
+        String path = settings.bind("server.servlet.context-path", String.class).orElse("");
+        return "http://127.0.0.1:" + settings.bind("server.port", Integer.class).get() + "/"
+                + path.replaceFirst("^/", "");
     }
 
     private Optional<String> address() {

@@ -5,7 +5,6 @@ import dev.refundfence.app.text.TextTables;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -40,14 +39,14 @@ import picocli.CommandLine.Spec;
             GenerateCompletion.class,
             HelpCommand.class
         },
-        footerHeading = "%nDone by the launcher itself:%n",
+        footerHeading = "%nOnly in a clone of the sources, by its launcher:%n",
         footer = {
             "  test [MAVEN-OPTION]  the tests, by ./mvnw verify",
             "  build                builds what changed",
             "  mvn ARGUMENT...      runs Maven on the JDK that the launcher found",
+            "  source <(./refunds generate-completion)  completion for your shell",
             "",
-            "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there.",
-            "Completion for your shell: source <(./refunds generate-completion)"
+            "Exit status: 0 done, 1 something is wrong, 2 usage, 3 a needed service is not there."
         })
 public final class Main implements Runnable {
     @Spec
@@ -81,8 +80,6 @@ public final class Main implements Runnable {
         line.setExecutionExceptionHandler(Main::handleException);
         // Otherwise picocli would read an argument that begins with @, such as a reason, as the name of a file.
         line.setExpandAtFiles(false);
-        // The --key=value settings of serve look like options, and must be passed on to Spring.
-        Objects.requireNonNull(line.getSubcommands().get("serve")).setUnmatchedOptionsArePositionalParams(true);
         return line;
     }
 

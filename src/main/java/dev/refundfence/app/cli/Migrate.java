@@ -1,11 +1,19 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.settings.RefundsProperties.Db;
+import dev.refundfence.app.settings.SettingsCheck;
+import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.engine.db.DatabaseLogin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 /**
  * Migrates the database. It is a command of its own, so that the serving process never has the password that can alter
@@ -16,41 +24,49 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         description = "Creates or updates the tables and grants the application user its rights. Safe to repeat.",
         footer = {
-            "Needs REFUNDS_DB_URL, REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and",
-            "REFUNDS_DB_MIGRATION_PASSWORD, or REFUNDS_DB_MIGRATION_PASSWORD_FILE with the path of a file that holds it.",
+            "Reads the same settings as serve, from arguments, the environment and files. It needs REFUNDS_DB_URL,",
+            "REFUNDS_DB_USER (who gets the rights), REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD,",
+            "or REFUNDS_DB_MIGRATION_PASSWORD_FILE with the path of a file that holds it.",
             "If the user is bound to a host, also REFUNDS_DB_USER_HOSTS, or REFUNDS_DB_PASSWORD to detect the host."
         })
 final class Migrate implements Callable<Integer> {
 
+    @Mixin
+    private final SettingArguments settings = new SettingArguments();
+
     @Override
     public Integer call() {
+        Db db = SettingsCheck.bindDatabase(settings.load());
+        List<String> missing = new ArrayList<>();
+        String url = required(db.url(), "refunds.db.url (REFUNDS_DB_URL)", missing);
+        String user = required(db.user(), "refunds.db.user (REFUNDS_DB_USER)", missing);
+        String owner = required(db.migrationUser(), "refunds.db.migration-user (REFUNDS_DB_MIGRATION_USER)", missing);
+        if (!missing.isEmpty()) {
+            throw StartRefusedException.wrongConfiguration(missing);
+        }
         DatabaseStartup.migrate(
-                requiredVariable("REFUNDS_DB_URL"),
-                requiredVariable("REFUNDS_DB_MIGRATION_USER"),
-                migrationPassword(),
-                requiredVariable("REFUNDS_DB_USER"),
-                System.getenv().getOrDefault("REFUNDS_DB_PASSWORD", ""));
+                new DatabaseLogin(url, owner, migrationPassword(db)),
+                new DatabaseLogin(url, user, db.password()),
+                db.userHosts());
         System.out.println("the tables are up to date");
         return ExitStatus.SUCCESS;
     }
 
-    private static String migrationPassword() {
-        String file = System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD_FILE", "");
+    private static String migrationPassword(Db db) {
         try {
-            return file.isBlank()
-                    ? System.getenv().getOrDefault("REFUNDS_DB_MIGRATION_PASSWORD", "")
-                    : Files.readString(Path.of(file)).replaceFirst("\\R\\z", "");
+            return db.migrationPasswordFile().isBlank()
+                    ? db.migrationPassword()
+                    : Files.readString(Path.of(db.migrationPasswordFile())).replaceFirst("\\R\\z", "");
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "REFUNDS_DB_MIGRATION_PASSWORD_FILE must name a file that can be read: " + e, e);
         }
     }
 
-    private static String requiredVariable(String variable) {
-        String value = System.getenv().getOrDefault(variable, "");
-        if (value.isBlank()) {
-            throw new IllegalArgumentException(
-                    variable + " is not set; ./refunds migrate --help lists the required variables");
+    private static String required(@Nullable String value, String name, List<String> missing) {
+        if (value == null || value.isBlank()) {
+            missing.add(name + " is not set");
+            return "";
         }
         return value;
     }

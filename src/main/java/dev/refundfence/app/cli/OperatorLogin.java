@@ -41,11 +41,9 @@ record OperatorLogin(String url, String name, String authorization) {
                 .filter(operator -> name == null || operator.name().equals(name))
                 .findFirst()
                 .map(operator -> withPassword(url, operator.name(), operator.secret()))
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "who are you? Set "
-                                        + (name == null ? "REFUNDS_OPERATOR and " : "")
-                                        + "REFUNDS_OPERATOR_PASSWORD or REFUNDS_OPERATOR_TOKEN, or start a stack with ./refunds up, which has operators"));
+                .orElseThrow(() -> new IllegalArgumentException("who are you? Set "
+                        + (name == null ? "REFUNDS_OPERATOR and " : "")
+                        + "REFUNDS_OPERATOR_PASSWORD or REFUNDS_OPERATOR_TOKEN" + LocalStack.orStartOne()));
     }
 
     private static OperatorLogin withPassword(String url, String name, String password) {

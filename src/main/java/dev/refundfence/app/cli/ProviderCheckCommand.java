@@ -21,9 +21,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.core.env.StandardEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,7 +31,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Makes two tiny refunds of a test payment, and says which of the provider's promises hold.",
         footer = {
-            "It takes the provider's settings as ./refunds serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
+            "It takes the provider's settings as serve does, such as REFUNDS_PROVIDERS_MOLLIE_API_KEY,",
             "and refuses those of a live account. The output has no secret. Exit status 1 if a promise is broken,",
             "if the prerequisites are not shown to hold, or if no refund could be made."
         })
@@ -145,9 +142,7 @@ final class ProviderCheckCommand extends PrintingCommand {
     }
 
     private ProviderProperties loadProviderSettings() {
-        var environment = new StandardEnvironment();
-        ConfigDataEnvironmentPostProcessor.applyTo(environment);
-        return SettingsCheck.bindProvider(Binder.get(environment), providerName);
+        return SettingsCheck.bindProvider(SettingArguments.read(), providerName);
     }
 
     private @Nullable WebhookListener webhookListener(ProviderType type, ProviderSettings settings) {

@@ -2,11 +2,9 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.Application;
 import dev.refundfence.app.settings.RefundsProperties;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Mixin;
 
 /** Runs the application. {@link RefundsProperties} lists its settings. */
 @Command(
@@ -15,7 +13,7 @@ import picocli.CommandLine.Parameters;
         description = "Runs the application, configured by the environment. Several instances can run side by side.",
         footer = {
             "Needs REFUNDS_DB_URL (jdbc:mysql://host:port/schema), REFUNDS_DB_USER and REFUNDS_DB_PASSWORD;",
-            "tables made by ./refunds migrate (the launcher runs it first if REFUNDS_DB_MIGRATION_USER is set); TEMPORAL_ADDRESS",
+            "tables made by the command migrate (the launcher runs it first if REFUNDS_DB_MIGRATION_USER is set); TEMPORAL_ADDRESS",
             "(127.0.0.1:7233), TEMPORAL_NAMESPACE (default); at least one provider (docs/providers);",
             "SERVER_PORT (8080), MANAGEMENT_SERVER_PORT (8081).",
             "Any --key=value is a setting of the application too, e.g. --server.port=8080."
@@ -24,12 +22,12 @@ final class Serve implements Callable<Integer> {
     /** Returned instead of an exit status, so that {@link Main} does not exit and the server keeps running. */
     static final int KEEP_RUNNING = -1;
 
-    @Parameters(arity = "0..*", paramLabel = "SETTING", description = "--key=value")
-    private List<String> settings = new ArrayList<>();
+    @Mixin
+    private final SettingArguments settings = new SettingArguments();
 
     @Override
     public Integer call() {
-        Application.main(settings.toArray(String[]::new));
+        Application.main(settings.toArray());
         return KEEP_RUNNING;
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.app.cli;
 
+import dev.refundfence.app.settings.RefundsProperties.Db;
+import dev.refundfence.app.settings.SettingsCheck;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -7,8 +9,10 @@ import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -23,16 +27,19 @@ import tools.jackson.databind.json.JsonMapper;
                 "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
             "It compares our own tables with each other. Only a settlement file shows what the provider did:",
-            "see ./refunds settlement. Open cases and webhook gaps are shown, and do not change the exit status.",
-            "Only reads, and may run beside the application. The database is REFUNDS_DB_URL with",
-            "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD, else that of the stack that is up."
+            "see the command settlement. Open cases and webhook gaps are shown, and do not change the exit status.",
+            "Only reads, and may run beside the application. It finds the database in the same settings as serve",
+            "(REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD), else it takes that of the stack that is up."
         })
 final class Verify extends PrintingCommand {
+
+    @Mixin
+    private final SettingArguments settings = new SettingArguments();
 
     @Override
     public Integer call() {
         Findings findings = DatabaseStartup.runConsistencyCheck(
-                findDatabaseLogin(System.getenv()),
+                findDatabaseLogin(SettingsCheck.bindDatabase(settings.load())),
                 audit -> new Findings(
                         audit.findInconsistencies(), audit.countOpenCases(), audit.providersWithWebhookGaps()));
         return printFindings(findings, out());
@@ -58,27 +65,24 @@ final class Verify extends PrintingCommand {
             out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
             if (!findings.webhookGaps().isEmpty()) {
                 out.println("our records may be incomplete: a failover may have lost webhooks of "
-                        + String.join(", ", findings.webhookGaps()) + "; see ./refunds webhook-gap");
+                        + String.join(", ", findings.webhookGaps()) + "; see the command webhook-gap");
             }
             out.println("This compares our own tables. Only a settlement file shows what the provider did:"
-                    + " ./refunds settlement");
+                    + " see the command settlement.");
         }
         out.flush();
         return differences.isEmpty() ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
     }
 
-    private static DatabaseLogin findDatabaseLogin(Map<String, String> environment) {
-        String url = environment.get("REFUNDS_DB_URL");
+    private static DatabaseLogin findDatabaseLogin(Db db) {
+        String url = db.url();
         if (url != null) {
-            return new DatabaseLogin(
-                    url,
-                    environment.getOrDefault("REFUNDS_DB_USER", ""),
-                    environment.getOrDefault("REFUNDS_DB_PASSWORD", ""));
+            return new DatabaseLogin(url, Objects.requireNonNullElse(db.user(), ""), db.password());
         }
         return LocalStack.findRunning(LocalStack.folder())
                 .flatMap(LocalStack::databaseLogin)
                 .orElseThrow(
                         () -> new IllegalArgumentException("which database? Set REFUNDS_DB_URL, REFUNDS_DB_USER and"
-                                + " REFUNDS_DB_PASSWORD, or start a stack with ./refunds up"));
+                                + " REFUNDS_DB_PASSWORD" + LocalStack.orStartOne()));
     }
 }

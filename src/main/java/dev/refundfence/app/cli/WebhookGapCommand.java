@@ -31,7 +31,7 @@ final class WebhookGapCommand extends PrintingCommand {
             TextTables.print(out(), answer.path("items"), "provider version from until");
             for (JsonNode gap : answer.path("items")) {
                 if (gap.hasNonNull("proposal")) {
-                    out().printf("%nWaits for ./refunds webhook-gap approve or reject%n");
+                    out().printf("%nWaits for the command webhook-gap approve or reject%n");
                     TextTables.printFields(out(), gap.path("proposal"));
                 }
             }

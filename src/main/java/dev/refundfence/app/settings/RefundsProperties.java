@@ -98,7 +98,12 @@ public record RefundsProperties(
      *     which always leads to the primary.
      * @param user Required. The application's database user, who cannot rewrite the append-only tables.
      * @param password That user's password.
-     * @param migrationPassword Must be empty in the process that serves. Only {@code ./refunds migrate} may have it.
+     * @param migrationUser Required for the command {@code migrate}. The user who may create tables and grant rights.
+     * @param migrationPassword That user's password. Only {@code migrate} may have it: {@code serve} refuses to start with it.
+     * @param migrationPasswordFile A file that holds that password, in place of the setting above.
+     * @param userHosts The hosts of the accounts to which {@code migrate} grants the application's rights, such as {@code
+     *     10.0.1.%,10.0.2.%}. The default is the host of the account that {@code user} logs in as from that machine, or {@code %} if it cannot
+     *     log in.
      * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its sender's other requests
      *     before it gets a 429
      * @param checkEvery How often each instance checks that the database has lost no commit and is still the one that is recorded for its
@@ -118,6 +123,7 @@ public record RefundsProperties(
             String user,
 
             @DefaultValue("") String password,
+            @DefaultValue("") String migrationUser,
 
             @DefaultValue("")
             @Size(
@@ -125,6 +131,9 @@ public record RefundsProperties(
                     message = "(REFUNDS_DB_MIGRATION_PASSWORD) must not be in the process that serves:"
                             + " run the command migrate with it, then serve without it")
             String migrationPassword,
+
+            @DefaultValue("") String migrationPasswordFile,
+            @DefaultValue List<String> userHosts,
 
             @DefaultValue("6s")
             @DurationMin(seconds = 2, message = "must be 2s to 20s")

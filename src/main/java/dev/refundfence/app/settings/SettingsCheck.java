@@ -1,123 +1,136 @@
 package dev.refundfence.app.settings;
 
+import dev.refundfence.http.settings.KnownSettings;
+import dev.refundfence.http.settings.ServiceLinks;
+import dev.refundfence.http.settings.StrictBinder;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.RefundLabels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.BindContext;
-import org.springframework.boot.context.properties.bind.BindHandler;
+import java.util.Set;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.ResolvableType;
+import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Binds and validates the settings before start-up. Spring's own binding would stop at the first type error. */
-public final class SettingsCheck implements BindHandler {
+/** Binds and validates the settings before start-up. No error quotes a value, which may be a misplaced secret. */
+public final class SettingsCheck {
 
+    private static final String PREFIX = "refunds";
     private static final int MAX_PORT = 65_535;
 
-    private final List<String> errors = new ArrayList<>();
+    private static final Set<String> READ_BY_EXACT_NAME = Set.of(
+            "REFUNDS_PLUGINS",
+            // The commands' address and logins.
+            "REFUNDS_URL",
+            "REFUNDS_CALLER",
+            "REFUNDS_SECRET",
+            "REFUNDS_OPERATOR",
+            "REFUNDS_OPERATOR_PASSWORD",
+            "REFUNDS_OPERATOR_TOKEN",
+            // System properties of the launcher, and of tests that start the application in their own JVM.
+            "refunds.home",
+            "refunds.page-texts",
+            "refunds.rewrite-docs",
+            "refunds.seed");
 
     private SettingsCheck() {}
 
-    /** Returns all errors, each with its key and the fix. Values are omitted, because one may be a misplaced secret. */
+    /** The settings of this environment, from which it removes the variables that Kubernetes adds for Services. */
+    public static Binder settingsOf(ConfigurableEnvironment environment) {
+        ServiceLinks.hide(environment, PREFIX);
+        return Binder.get(environment);
+    }
+
+    /** Returns all errors that keep the application from serving, each with its key and the fix. */
     public static List<String> validate(Binder settings) {
-        SettingsCheck check = new SettingsCheck();
-        RefundsProperties properties = settings.bindOrCreate("refunds", Bindable.of(RefundsProperties.class), check);
+        StrictBinder binder = new StrictBinder(settings);
+        RefundsProperties properties = binder.bind(PREFIX, RefundsProperties.class);
+        binder.refuseUnknown(knownSettings(properties));
+        List<String> errors = new ArrayList<>();
         for (String key : List.of("server.port", "management.server.port")) {
-            settings.bind(key, Bindable.of(Integer.class), check)
-                    .ifBound(port -> SettingsValidator.addErrorUnless(
-                            check.errors, port <= MAX_PORT, key + " must be at most " + MAX_PORT));
+            Integer port = binder.bindOrNull(key, Bindable.of(Integer.class));
+            SettingsValidator.addErrorUnless(
+                    errors, port == null || port <= MAX_PORT, key + " must be at most " + MAX_PORT);
         }
-        settings.bind("spring.temporal.connection.target", Bindable.of(String.class), check)
-                .ifBound(address -> SettingsValidator.addErrorUnless(
-                        check.errors,
-                        address.matches("(dns|unix):\\S+|[^/\\s]+"),
-                        "TEMPORAL_ADDRESS must be host:port, without http:// or a path"));
+        String temporal = binder.bindOrNull("spring.temporal.connection.target", Bindable.of(String.class));
+        SettingsValidator.addErrorUnless(
+                errors,
+                temporal == null || temporal.matches("(dns|unix):\\S+|[^/\\s]+"),
+                "TEMPORAL_ADDRESS must be host:port, without http:// or a path");
         Path temporary =
                 Path.of(settings.bind("java.io.tmpdir", String.class).orElse(System.getProperty("java.io.tmpdir")));
         SettingsValidator.addErrorUnless(
-                check.errors,
+                errors,
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
                 "java.io.tmpdir must be a folder that can be written, and " + temporary
                         + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
-        check.errors.addAll(properties.validate());
-        return check.errors;
+        errors.addAll(0, binder.errors());
+        errors.addAll(properties.validate());
+        return errors;
+    }
+
+    /**
+     * The database's settings, for a command that needs no others. Those may be missing or incomplete, as in a migration job that does not
+     * get the application's secrets.
+     *
+     * @throws StartRefusedException if any name is unknown, or a value of the database's settings has the wrong form
+     */
+    public static RefundsProperties.Db bindDatabase(Binder settings) {
+        StrictBinder binder = new StrictBinder(settings);
+        RefundsProperties.Db db = binder.bind(PREFIX + ".db", RefundsProperties.Db.class);
+        binder.refuseUnknown(knownSettings(settings));
+        if (!binder.errors().isEmpty()) {
+            throw StartRefusedException.wrongConfiguration(binder.errors());
+        }
+        return db;
     }
 
     /** Binds and validates one provider's settings. Throws an {@link IllegalArgumentException} that lists all errors. */
     public static ProviderProperties bindProvider(Binder settings, String name) {
-        SettingsCheck check = new SettingsCheck();
-        ProviderProperties bound = settings.bind(
-                        "refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class), check)
-                .orElseGet(Map::of)
-                .get(name);
-        if (bound == null && check.errors.isEmpty()) {
-            check.errors.add(
-                    "no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
-                            + " docs/providers lists");
-        } else if (bound != null) {
-            bound.withDefaultType(name)
-                    .validate()
-                    .forEach(error -> check.errors.add("refunds.providers." + name + "." + error));
+        StrictBinder binder = new StrictBinder(settings);
+        Map<String, ProviderProperties> all =
+                binder.bindOrNull("refunds.providers", Bindable.mapOf(String.class, ProviderProperties.class));
+        ProviderProperties bound =
+                all == null || !all.containsKey(name) ? null : all.get(name).withDefaultType(name);
+        binder.refuseUnknown(knownSettings(settings));
+        List<String> errors = new ArrayList<>(binder.errors());
+        if (bound == null) {
+            errors.add("no provider has that name: set the variables REFUNDS_PROVIDERS_<NAME>_…, which its page in"
+                    + " docs/providers lists");
+        } else {
+            bound.validate().forEach(error -> errors.add("refunds.providers." + name + "." + error));
         }
-        if (bound == null || !check.errors.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", check.errors));
+        if (bound == null || !errors.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", errors));
         }
-        return bound.withDefaultType(name);
+        return bound;
     }
 
-    /**
-     * Refuses a one-line value that ends with a line break, as {@code echo} writes it. Such a secret would let the application start, but
-     * every signature check would then fail. A value of several lines, such as a certificate, is allowed.
-     */
-    @Override
-    public Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
-        if (result instanceof String text && text.matches(".*\\R+")) {
-            errors.add(withEnvironmentVariableName(name)
-                    + " ends with a line break: write it with printf %s, not with echo");
-        }
-        return result;
+    /** For a command that uses only some settings: it checks the names of the others, and not their values. */
+    private static KnownSettings knownSettings(Binder settings) {
+        return knownSettings(new StrictBinder(settings).bind(PREFIX, RefundsProperties.class));
     }
 
-    /** Records the error. The setting keeps its default, so that the others can still be checked. */
-    @Override
-    public @Nullable Object onFailure(
-            ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
-        errors.add(typeError(name, target));
-        return null;
-    }
-
-    static String typeError(ConfigurationPropertyName name, Bindable<?> target) {
-        return withEnvironmentVariableName(name) + " must be " + describeType(target.getBoxedType());
-    }
-
-    private static String withEnvironmentVariableName(ConfigurationPropertyName name) {
-        return name + " ("
-                + name.toString().toUpperCase(Locale.ROOT).replace("]", "").replaceAll("\\W", "_") + ")";
-    }
-
-    private static String describeType(ResolvableType type) {
-        Class<?> kind = type.toClass();
-        if (kind.isEnum()) {
-            return "one of " + Arrays.toString(kind.getEnumConstants());
-        }
-        if (kind.isRecord() || kind == Map.class) {
-            return "a group of settings, not one value (docs/reference/settings.md)";
-        }
-        return switch (kind.getSimpleName()) {
-            case "Duration" -> "a duration such as 500ms, 30s or 5m";
-            case "Integer", "Long" -> "a whole number";
-            case "Double" -> "a number such as 12 or 0.5";
-            case "Boolean" -> "true or false";
-            case "String" -> "text";
-            case "URI" -> "like https://host or http://host:port";
-            case "List" -> "a list, numbered from 0 without gaps, each entry " + describeType(type.getGeneric());
-            default -> "a valid " + kind.getSimpleName();
-        };
+    private static KnownSettings knownSettings(RefundsProperties properties) {
+        Map<String, Set<String>> adapterKeys = new HashMap<>();
+        // An enabled provider of such a type is refused for its type.
+        Set<String> ofUnknownType = new HashSet<>();
+        properties.providers().forEach((name, provider) -> {
+            String group = "refunds.providers." + name;
+            ProviderType type = InstalledProviders.types().get(provider.type());
+            if (type == null) {
+                ofUnknownType.add(group);
+            } else {
+                Set<String> keys = new HashSet<>(type.settingKeys());
+                keys.addAll(RefundLabels.SETTING_KEYS);
+                adapterKeys.put(group, keys);
+            }
+        });
+        return new KnownSettings(PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME);
     }
 }

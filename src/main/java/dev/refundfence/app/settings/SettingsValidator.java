@@ -8,11 +8,13 @@ import jakarta.validation.ConstraintViolation;
 import jakarta.validation.Validation;
 import jakarta.validation.ValidatorFactory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.hibernate.validator.messageinterpolation.ParameterMessageInterpolator;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
@@ -81,7 +83,31 @@ final class SettingsValidator {
         checkAmounts(
                 errors, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
         checkAmounts(errors, "refunds.approval.above.", settings.approval().above());
+        checkReferences(errors, settings);
         return List.copyOf(errors);
+    }
+
+    /** Checks the settings that name a provider or a caller, because under a misspelt name they would not apply. */
+    private static void checkReferences(List<String> errors, RefundsProperties settings) {
+        Set<String> providers = settings.providers().keySet();
+        checkAmong(
+                errors, "refunds.desk.dashboards", settings.desk().dashboards().keySet(), providers);
+        // A caller that need not sign has no settings.
+        if (!settings.allowUnsignedRequests()) {
+            Set<String> callers = settings.callers().keySet();
+            checkAmong(errors, "refunds.sso.callers", settings.sso().callers().keySet(), callers);
+            for (int i = 0; i < settings.operators().size(); i++) {
+                checkAmong(
+                        errors,
+                        "refunds.operators[" + i + "].callers",
+                        settings.operators().get(i).callers(),
+                        callers);
+            }
+        }
+    }
+
+    private static void checkAmong(List<String> errors, String key, Collection<String> named, Set<String> configured) {
+        addErrorUnless(errors, configured.containsAll(named), key + " may name only " + new TreeSet<>(configured));
     }
 
     /** The error text, such as {@code refunds.lease must be …}. It omits the value, which may be a secret. */

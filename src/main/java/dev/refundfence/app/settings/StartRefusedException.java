@@ -1,5 +1,6 @@
 package dev.refundfence.app.settings;
 
+import dev.refundfence.http.settings.StrictBinder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ public class StartRefusedException extends RuntimeException implements ExitCodeG
             // One of Spring's own settings has a value of the wrong type.
             if (cause instanceof BindException wrong) {
                 return Optional.of(
-                        wrongConfiguration(List.of(SettingsCheck.typeError(wrong.getName(), wrong.getTarget()))));
+                        wrongConfiguration(List.of(StrictBinder.typeError(wrong.getName(), wrong.getTarget()))));
             }
             if (cause instanceof PortInUseException busy) {
                 String fix = "port " + busy.getPort() + " is taken by another program. Stop that program, or set"

@@ -50,11 +50,11 @@ public final class DatabaseStartup {
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isUserDeniedDeletingReplies()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
-                        + " create a second user and run ./refunds migrate");
+                        + " create a second user and run the command migrate");
                 migrateSchemaAndCases(login, null, List.of());
             } else if (checks.hasExtraGrants()) {
                 LOG.warn(
-                        "the database user has more rights than it needs: revoke all its rights, then run ./refunds migrate");
+                        "the database user has more rights than it needs: revoke all its rights, then run the command migrate");
             }
             checks.run().forEach(LOG::warn);
             return pool;
@@ -80,13 +80,20 @@ public final class DatabaseStartup {
      */
     public static void migrate(
             String url, String migrationUser, String migrationPassword, String user, String password) {
+        migrate(
+                new DatabaseLogin(url, migrationUser, migrationPassword),
+                new DatabaseLogin(url, user, password),
+                List.of());
+    }
+
+    /** Like the method above. {@code hosts} are those of the application user's accounts; if empty, its login shows the host. */
+    public static void migrate(DatabaseLogin owner, DatabaseLogin application, List<String> hosts) {
+        String url = owner.url();
         requireUrl(url);
-        var owner = new DatabaseLogin(url, migrationUser, migrationPassword);
         try {
             // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
-            migrateSchemaAndCases(owner, user, hostsToGrantTo(new DatabaseLogin(url, user, password)));
-
+            migrateSchemaAndCases(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
         }
@@ -115,10 +122,6 @@ public final class DatabaseStartup {
     }
 
     private static List<String> hostsToGrantTo(DatabaseLogin application) {
-        String given = System.getenv().getOrDefault("REFUNDS_DB_USER_HOSTS", "");
-        if (!given.isBlank()) {
-            return List.of(given.strip().split(" *, *"));
-        }
         try {
             return List.of(Schema.accountHostOf(application));
         } catch (SQLException noLogin) {
@@ -144,7 +147,7 @@ public final class DatabaseStartup {
     enum DatabaseAdvice {
         APPLICATION(
                 "REFUNDS_DB_USER and REFUNDS_DB_PASSWORD",
-                "Check the schema's name in REFUNDS_DB_URL, and run ./refunds migrate, which grants this user its rights."),
+                "Check the schema's name in REFUNDS_DB_URL, and run the command migrate, which grants this user its rights."),
         MIGRATION(
                 "REFUNDS_DB_MIGRATION_USER and REFUNDS_DB_MIGRATION_PASSWORD",
                 "Check the schema's name in REFUNDS_DB_URL, and let an administrator run: GRANT ALL ON <schema>.* TO"
@@ -201,7 +204,7 @@ public final class DatabaseStartup {
                 case SQLException sql when sql.getErrorCode() != 0 -> adviceFor(sql.getErrorCode());
                 case SQLException sql
                 when "08S01".equals(sql.getSQLState()) ->
-                    "It does not answer. Start it (./refunds up does), or correct host and port in REFUNDS_DB_URL.";
+                    "It does not answer. Start it, or correct host and port in REFUNDS_DB_URL.";
                 default -> null;
             };
         }
@@ -219,7 +222,7 @@ public final class DatabaseStartup {
                 case 1129 -> "Let an administrator run: mysqladmin flush-hosts.";
                 case 1049 ->
                     "Correct the schema's name in REFUNDS_DB_URL, or create it (docs/how-to/deploy.md, The database).";
-                case 1054, 1146 -> "Run ./refunds migrate of this version.";
+                case 1054, 1146 -> "Run the command migrate of this version.";
                 case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
                 case 1205 -> LOCK_ADVICE;
                 case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";

@@ -141,7 +141,7 @@ final class NamespaceGuard implements AutoCloseable {
         for (String provider : providers) {
             if (failoverMonitor.pauseSendsIfDatabaseAwaitsOperator(provider)) {
                 LOG.error(
-                        "database_changed: {}, so sends to {} are paused; ./refunds resume {} says what to do",
+                        "database_changed: {}, so sends to {} are paused; the command 'resume {}' says what to do",
                         obstacle == StandstillCause.RESTORE_QUESTION_OPEN
                                 ? "the database may have been restored while nothing watched it"
                                 : "the database may have lost commits",

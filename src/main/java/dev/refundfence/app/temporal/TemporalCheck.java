@@ -109,7 +109,7 @@ public class TemporalCheck {
                 "Set TEMPORAL_API_KEY or TEMPORAL_TLS_* to credentials that may write to TEMPORAL_NAMESPACE.";
             default ->
                 e.getCause() instanceof ConnectException
-                        ? "It does not answer. Start it (./refunds up does), or correct TEMPORAL_ADDRESS."
+                        ? "It does not answer. Start it, or correct TEMPORAL_ADDRESS."
                         : "Check that TEMPORAL_ADDRESS is host:port of its gRPC service, and that TEMPORAL_TLS and"
                                 + " TEMPORAL_TLS_* match the server.";
         };

@@ -30,8 +30,7 @@ class OperatorLoginTest {
     @Test
     void what_is_missing_is_named_with_the_fix() {
         assertThatThrownBy(() -> OperatorLogin.find(Map.of("REFUNDS_OPERATOR", "ann"), noStack))
-                .hasMessageContaining("Set REFUNDS_OPERATOR_PASSWORD")
-                .hasMessageContaining("./refunds up");
+                .hasMessageContaining("Set REFUNDS_OPERATOR_PASSWORD");
     }
 
     @Test

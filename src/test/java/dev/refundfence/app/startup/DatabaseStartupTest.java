@@ -34,7 +34,7 @@ class DatabaseStartupTest {
     @ParameterizedTest
     @CsvSource({
         "1045, REFUNDS_DB_PASSWORD",
-        "1142, ./refunds migrate",
+        "1142, the command migrate",
         "1410, REFUNDS_DB_USER_HOSTS",
         "1290, primary",
         "1665, binlog_format=ROW",

@@ -232,7 +232,7 @@ public final class ProviderCall {
                 && controls.pauseAutomatically(notSent.why(), provider)) {
             LOG.error(
                     "credentials_refused: {} refuses our credentials ({}), so sends to it are paused; fix them, then"
-                            + " ./refunds resume {}",
+                            + " run the command 'resume {}'",
                     provider,
                     notSent.why(),
                     provider);

@@ -101,7 +101,7 @@ public final class DatabaseChecks {
             return found.validationSuccessful
                     ? null
                     : "the schema is not the one that this version knows: " + found.getAllErrorMessages()
-                            + " Run ./refunds migrate of this very version.";
+                            + " Run the command migrate of this very version.";
         } catch (FlywayException e) {
             return "the schema's version cannot be read: " + e.getMessage()
                     + ". Grant SELECT on flyway_schema_history, or run the migration.";

@@ -2,12 +2,12 @@ package com.example.paper;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;
+import dev.refundfence.provider.ProviderContract.Capabilities;
+import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.HttpLimits;
+import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -15,6 +15,7 @@ import dev.refundfence.provider.WebhookReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The example adapter, for an invented provider named Paper. Its only provider-specific setting is {@code api-key}. */
 public final class PaperProvider implements ProviderType {
@@ -33,6 +34,11 @@ public final class PaperProvider implements ProviderType {
                         List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(1), 2, Duration.ofMinutes(1), 1))
                 .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(30), 10))
                 .with(new Capabilities(false, true, Map.of()));
+    }
+
+    @Override
+    public Set<String> settingKeys() {
+        return Set.of("api-key");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.refundfence.provider;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,12 @@ public interface ProviderType {
     default @Nullable URI defaultBaseUrl() {
         return null;
     }
+
+    /**
+     * The keys that only this type knows and reads with {@link ProviderSettings#get}, such as {@code api-key}. The application refuses to
+     * start with a key that neither this set nor the application itself knows.
+     */
+    Set<String> settingKeys();
 
     /**
      * Validates the settings that only this type knows, and returns the errors. Each begins with its key and says the

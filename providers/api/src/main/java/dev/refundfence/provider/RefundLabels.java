@@ -4,6 +4,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.SendRequest.CallerFields;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,9 @@ public record RefundLabels(String orderNumber, String reason) {
     private static final String ORDER_NUMBER_FROM = "order-number-from";
     private static final String SEND_REASON = "send-reason";
     private static final String METADATA_PREFIX = "metadata.";
+
+    /** The keys of these settings. No {@link ProviderType#settingKeys} needs to list them. */
+    public static final Set<String> SETTING_KEYS = Set.of(ORDER_NUMBER_FROM, SEND_REASON);
 
     /** Replaces line breaks and other control characters, which PayPal refuses, with a blank. */
     public RefundLabels {

@@ -17,7 +17,7 @@ public final class RefundStarts {
 
     /** What Temporal's UI shows after somebody has cancelled the workflow instead of the refund. */
     public static final String CANCEL_REFUSED_MESSAGE =
-            "Cancel refused: cancelling a workflow does not stop its refund. ./refunds cancel KEY does, until it is sent.";
+            "Cancel refused: cancelling a workflow does not stop its refund. The command 'cancel KEY' does, until it is sent.";
 
     // The keys of the workflow's memo, which the UI can show even while no worker runs.
     private static final String MEMO_KEY_LABEL = "refund";

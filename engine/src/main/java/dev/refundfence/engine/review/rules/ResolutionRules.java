@@ -260,7 +260,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
         return facts.sameDebt().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
                 ? new Refused(
                         Obstacle.WEBHOOK_GAP,
-                        "a failover may have lost webhooks about this payment: close that gap first, see ./refunds webhook-gap")
+                        "a failover may have lost webhooks about this payment: close that gap first, see the command webhook-gap")
                 : null;
     }
 

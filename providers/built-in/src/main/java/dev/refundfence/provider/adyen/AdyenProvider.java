@@ -40,7 +40,7 @@ public final class AdyenProvider extends BuiltInProvider {
     private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 
     public AdyenProvider() {
-        super("adyen", CONTRACT, TEST_BASE_URL);
+        super("adyen", CONTRACT, TEST_BASE_URL, "api-key", "webhook-user", "webhook-password");
     }
 
     @Override

@@ -42,7 +42,14 @@ public final class EcPayProvider extends BuiltInProvider {
                     new AccountTerms.DailyWindow(LocalTime.of(20, 5), LocalTime.of(20, 35), ZoneId.of("Asia/Taipei"))));
 
     public EcPayProvider() {
-        super("ecpay", CONTRACT, URI.create("https://payment.ecpay.com.tw"));
+        super(
+                "ecpay",
+                CONTRACT,
+                URI.create("https://payment.ecpay.com.tw"),
+                "merchant-id",
+                "hash-key",
+                "hash-iv",
+                "credit-check-code");
     }
 
     @Override

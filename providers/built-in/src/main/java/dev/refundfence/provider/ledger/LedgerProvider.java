@@ -20,7 +20,7 @@ import java.util.List;
 public final class LedgerProvider extends BuiltInProvider {
 
     public LedgerProvider() {
-        super("ledger", LedgerContract.DEFAULT, URI.create("http://127.0.0.1:8090"));
+        super("ledger", LedgerContract.DEFAULT, URI.create("http://127.0.0.1:8090"), "caller", "secret");
     }
 
     @Override

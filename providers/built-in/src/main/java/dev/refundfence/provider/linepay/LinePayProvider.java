@@ -35,7 +35,7 @@ public final class LinePayProvider extends BuiltInProvider {
             new Capabilities(false, true, WholeDollars.EXPONENTS, true));
 
     public LinePayProvider() {
-        super("linepay", CONTRACT, URI.create("https://api-pay.line.me"));
+        super("linepay", CONTRACT, URI.create("https://api-pay.line.me"), CHANNEL_ID, CHANNEL_SECRET);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class MollieProvider extends BuiltInProvider {
     private static final Pattern API_KEY_PATTERN = Pattern.compile("(live|test)_[A-Za-z0-9]{10,250}");
 
     public MollieProvider() {
-        super("mollie", CONTRACT, URI.create("https://api.mollie.com"));
+        super("mollie", CONTRACT, URI.create("https://api.mollie.com"), "api-key");
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class NewebPayProvider extends BuiltInProvider {
                     new AccountTerms.DailyWindow(LocalTime.of(20, 55), LocalTime.of(21, 5), ZoneId.of("Asia/Taipei"))));
 
     public NewebPayProvider() {
-        super("newebpay", CONTRACT, URI.create("https://core.newebpay.com"));
+        super("newebpay", CONTRACT, URI.create("https://core.newebpay.com"), "merchant-id", "hash-key", "hash-iv");
     }
 
     @Override

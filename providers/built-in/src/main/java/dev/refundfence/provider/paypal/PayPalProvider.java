@@ -41,7 +41,7 @@ public final class PayPalProvider extends BuiltInProvider {
             .with(new Capabilities(false, true, REDUCED_DECIMALS, true));
 
     public PayPalProvider() {
-        super("paypal", CONTRACT, LIVE_BASE_URL);
+        super("paypal", CONTRACT, LIVE_BASE_URL, "client-id", "client-secret");
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 final class ConnectSettings {
 
-    private static final String REVERSE_TRANSFER = "reverse-transfer";
-    private static final String REFUND_APPLICATION_FEE = "refund-application-fee";
+    static final String REVERSE_TRANSFER = "reverse-transfer";
+    static final String REFUND_APPLICATION_FEE = "refund-application-fee";
 
     static final String NOT_CONFIGURED_MESSAGE =
             "it is a Connect destination charge: set the provider's " + REVERSE_TRANSFER

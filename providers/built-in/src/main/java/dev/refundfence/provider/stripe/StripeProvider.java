@@ -17,7 +17,13 @@ public final class StripeProvider extends BuiltInProvider {
     private static final Pattern API_KEY_PATTERN = Pattern.compile("(sk|rk)_[A-Za-z0-9_]{3,250}");
 
     public StripeProvider() {
-        super("stripe", StripeContract.DEFAULT, URI.create("https://api.stripe.com"));
+        super(
+                "stripe",
+                StripeContract.DEFAULT,
+                URI.create("https://api.stripe.com"),
+                "api-key",
+                ConnectSettings.REVERSE_TRANSFER,
+                ConnectSettings.REFUND_APPLICATION_FEE);
     }
 
     @Override

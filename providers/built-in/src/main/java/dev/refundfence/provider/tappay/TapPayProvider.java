@@ -41,7 +41,7 @@ public final class TapPayProvider extends BuiltInProvider {
             new Capabilities(false, true, WholeDollars.EXPONENTS, true));
 
     public TapPayProvider() {
-        super("tappay", CONTRACT, URI.create("https://prod.tappaysdk.com"));
+        super("tappay", CONTRACT, URI.create("https://prod.tappaysdk.com"), MERCHANT_ID, PARTNER_KEY);
     }
 
     @Override

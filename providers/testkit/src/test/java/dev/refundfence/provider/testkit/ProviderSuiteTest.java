@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
@@ -91,6 +92,11 @@ class ProviderSuiteTest {
         @Override
         public ProviderContract contract() {
             return contract;
+        }
+
+        @Override
+        public Set<String> settingKeys() {
+            return Set.of("password");
         }
 
         @Override

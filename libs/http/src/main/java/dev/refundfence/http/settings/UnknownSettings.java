@@ -1,0 +1,175 @@
+package dev.refundfence.http.settings;
+
+import static dev.refundfence.http.settings.KnownSettings.distance;
+import static dev.refundfence.http.settings.KnownSettings.letters;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.Name;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * Finds the settings that would have no effect, such as {@code refunds.approvals.above.EUR} for {@code refunds.approval.above.EUR}. It binds
+ * each source alone and notes which of its names Spring has read, so a setting that another source overrides still counts as known.
+ *
+ * <p>Spring's {@code NoUnboundElementsBindHandler} cannot check the environment: it would refuse {@code REFUNDS_SWEEP_EVERY}, which Spring
+ * does read.
+ */
+final class UnknownSettings {
+
+    // Beyond this, a name that does not begin with our prefix is taken to belong to another program.
+    private static final int MAX_TYPOS = 2;
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)");
+
+    private final KnownSettings known;
+    private final List<IterableConfigurationPropertySource> sources;
+
+    UnknownSettings(KnownSettings known, Iterable<ConfigurationPropertySource> sources) {
+        this.known = known;
+        this.sources = StreamSupport.stream(sources.spliterator(), false)
+                .filter(IterableConfigurationPropertySource.class::isInstance)
+                .map(IterableConfigurationPropertySource.class::cast)
+                .toList();
+    }
+
+    /** One error for each unknown name, except for names at or under {@code alreadyRefused}. */
+    List<String> describe(List<ConfigurationPropertyName> alreadyRefused) {
+        List<ConfigurationPropertyName> skipped = new ArrayList<>(alreadyRefused);
+        known.uncheckedGroups().forEach(group -> skipped.add(nameOf(group)));
+        List<String> errors = new ArrayList<>();
+        for (IterableConfigurationPropertySource source : sources) {
+            boolean isEnvironment = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
+            Set<String> read = namesReadFrom(source);
+            properties(source)
+                    .filter(given -> !read.contains(spelling(given))
+                            && !known.otherNames().contains(spelling(given))
+                            && isMeantForUs(given.getName(), isEnvironment)
+                            && !isAdapterKey(given.getName())
+                            && !given.getValue().toString().isEmpty()
+                            && skipped.stream().noneMatch(group -> isAtOrUnder(group, given.getName()))
+                            && !isUsedAsPlaceholder(given))
+                    .map(given -> error(given, isEnvironment))
+                    .sorted()
+                    .forEach(errors::add);
+        }
+        return errors;
+    }
+
+    private Set<String> namesReadFrom(ConfigurationPropertySource source) {
+        Set<String> read = new HashSet<>();
+        new Binder(source).bind(known.prefix(), Bindable.of(known.type()), new BindHandler() {
+            // A map with an empty name takes every key of its group, so it proves nothing.
+            @Override
+            public <T> @Nullable Bindable<T> onStart(
+                    ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
+                return target.getAnnotation(Name.class) == null ? target : null;
+            }
+
+            @Override
+            public Object onSuccess(
+                    ConfigurationPropertyName name, Bindable<?> target, BindContext context, Object result) {
+                noteRead(target, context);
+                return result;
+            }
+
+            // StrictBinder reports wrong values. Here, placeholders are not even resolved.
+            @Override
+            public @Nullable Object onFailure(
+                    ConfigurationPropertyName name, Bindable<?> target, BindContext context, Exception error) {
+                noteRead(target, context);
+                return null;
+            }
+
+            private void noteRead(Bindable<?> target, BindContext context) {
+                Class<?> kind = target.getType().toClass();
+                ConfigurationProperty property = context.getConfigurationProperty();
+                if (property != null && !kind.isRecord() && kind != Map.class) {
+                    read.add(spelling(property));
+                }
+            }
+        });
+        return read;
+    }
+
+    /** Also true if the prefix itself is misspelt, or if a file lacks it, as after a wrong indentation in YAML. */
+    private boolean isMeantForUs(ConfigurationPropertyName name, boolean isEnvironment) {
+        String first = name.getElement(0, ConfigurationPropertyName.Form.UNIFORM);
+        if (first.equals(known.prefix())) {
+            return true;
+        }
+        if (first.startsWith(known.prefix()) || distance(first, known.prefix()) <= MAX_TYPOS) {
+            return isNearlyKnown(name.toString());
+        }
+        return !isEnvironment && known.isTopLevel(first) && isNearlyKnown(known.prefix() + "." + name);
+    }
+
+    private boolean isNearlyKnown(String name) {
+        return distance(name, known.nearest(name)) <= MAX_TYPOS;
+    }
+
+    private boolean isAdapterKey(ConfigurationPropertyName name) {
+        return known.adapterKeys().entrySet().stream()
+                .filter(group -> nameOf(group.getKey()).isAncestorOf(name))
+                .flatMap(group -> group.getValue().stream().map(key -> letters(group.getKey() + key)))
+                .anyMatch(letters(name.toString())::equals);
+    }
+
+    /** For example {@code REFUNDS_STRIPE_KEY}, if a file says {@code api-key: ${REFUNDS_STRIPE_KEY}}. */
+    private boolean isUsedAsPlaceholder(ConfigurationProperty given) {
+        return sources.stream()
+                .flatMap(UnknownSettings::properties)
+                .flatMap(other ->
+                        PLACEHOLDER.matcher(other.getValue().toString()).results())
+                .anyMatch(placeholder -> letters(placeholder.group(1)).equals(letters(spelling(given))));
+    }
+
+    private String error(ConfigurationProperty given, boolean isEnvironment) {
+        // Cut, because --refunds.db.password:secret is all name.
+        String name = spelling(given).replaceFirst("(?s)[^\\w.\\[\\]-].*", "");
+        boolean lacksPrefix = known.isTopLevel(given.getName().getElement(0, ConfigurationPropertyName.Form.UNIFORM));
+        String key = known.nearest(lacksPrefix ? known.prefix() + "." + name : name);
+        String nearest = isEnvironment ? KnownSettings.variableName(key) : key;
+        boolean isEntryOfKnownList = key.endsWith("]") && distance(name, key) == 0;
+        return nearest.equals(name) || isEntryOfKnownList
+                ? name + " is not read: give it once, as key=value, and number a list from 0 without gaps"
+                : name + " is not a setting; the nearest one is " + nearest;
+    }
+
+    private static Stream<ConfigurationProperty> properties(IterableConfigurationPropertySource source) {
+        return source.stream()
+                .filter(name -> !name.isEmpty())
+                .flatMap(name -> Stream.ofNullable(source.getConfigurationProperty(name)));
+    }
+
+    /** The name as its source spells it, such as {@code REFUNDS_SWEEP_EVERY}. */
+    private static String spelling(ConfigurationProperty property) {
+        return property.getOrigin() instanceof PropertySourceOrigin origin
+                ? origin.getPropertyName()
+                : property.getName().toString();
+    }
+
+    private static boolean isAtOrUnder(ConfigurationPropertyName group, ConfigurationPropertyName name) {
+        return group.isAncestorOf(name) || letters(group.toString()).equals(letters(name.toString()));
+    }
+
+    private static ConfigurationPropertyName nameOf(String key) {
+        return ConfigurationPropertyName.adapt(key, '.');
+    }
+}

@@ -1,0 +1,5 @@
+/** Reads the settings of the application and of the ledger, and refuses those that would have no effect. */
+@NullMarked
+package dev.refundfence.http.settings;
+
+import org.jspecify.annotations.NullMarked;

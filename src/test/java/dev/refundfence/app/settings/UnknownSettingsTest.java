@@ -1,0 +1,182 @@
+package dev.refundfence.app.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
+
+/** A setting is understood or refused. Each test changes a configuration that starts. */
+class UnknownSettingsTest {
+
+    private static final String SECRET = "hidden".repeat(6);
+
+    private final Map<String, Object> variables = new HashMap<>(Map.of(
+            "REFUNDS_DB_URL", "jdbc:mysql://db/refunds",
+            "REFUNDS_DB_USER", "app",
+            "REFUNDS_DESK_SESSION_KEY", SECRET,
+            "REFUNDS_CALLERS_SHOP_SECRETS_0", SECRET,
+            "REFUNDS_PROVIDERS_STRIPE_API_KEY", "sk_test_hidden",
+            "REFUNDS_PROVIDERS_STRIPE_ACCOUNT", "acct_1/test"));
+
+    private final Map<String, Object> file = new HashMap<>(Map.of(
+            "refunds.operators[0].name", "ann",
+            "refunds.operators[0].password", "{noop}" + SECRET,
+            "refunds.operators[0].roles", "viewer"));
+
+    @ParameterizedTest
+    @CsvSource({
+        "refunds.approvals.above.EUR, refunds.approval.above.EUR",
+        "refunds.approval.EUR, refunds.approval.above.EUR",
+        "refunds.callers.shop.limit.EUR, refunds.callers.shop.limits.EUR",
+        "refunds.caller.shop.limits.EUR, refunds.callers.shop.limits.EUR",
+        "refunds.callers.shop.event.url, refunds.callers.shop.events.url",
+        "refunds.review.for-eyes-above.EUR, refunds.review.four-eyes-above.EUR",
+        "refunds.operators[0].caller, refunds.operators[0].callers",
+        "refunds.db.disk-may-lack, refunds.db.disk-may-lag",
+        "refunds.sweep.every, refunds.sweep-every",
+        "refunds.sso.isuer, refunds.sso.issuer",
+        "refunds.providers.stripe.contract.max-in-fligth, refunds.providers.stripe.contract.max-in-flight",
+        "refunds.providers.stripe.max-in-flight, refunds.providers.stripe.contract.max-in-flight",
+        "refunds.providers.stripe.reverse-transfers, refunds.providers.stripe.reverse-transfer",
+        "refunds.providers.stripe.webhook-secret, refunds.providers.stripe.webhook-secrets",
+        "refunds.plugins, REFUNDS_PLUGINS",
+        "refund.approval.above.EUR, refunds.approval.above.EUR",
+        "approval.above.EUR, refunds.approval.above.EUR",
+        "REFUNDS_APPROVALS_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR",
+        "REFUNDS_CALLERS_SHOP_LIMIT_EUR, REFUNDS_CALLERS_SHOP_LIMITS_EUR",
+        "REFUNDS_REVIEW_FOUR_EYES_ABOVE_EUR, REFUNDS_REVIEW_FOUREYESABOVE_EUR",
+        "REFUNDS_DB_PASWORD, REFUNDS_DB_PASSWORD",
+        "REFUNDS_RETENSION, REFUNDS_RETENTION",
+        "REFUNDS_PROVIDERS_STRIPE_SEND_REASONS, REFUNDS_PROVIDERS_STRIPE_SENDREASON",
+        "REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAXIN_FLIGHT, REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAXINFLIGHT",
+        "REFUNDS_PLUGIN, REFUNDS_PLUGINS",
+        "REFUND_APPROVAL_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR"
+    })
+    void misspelt_name_is_refused_with_the_nearest_right_one(String name, String nearest) {
+        set(name, SECRET);
+
+        assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "refunds.providers.stripe.contract.max-in-flight | 3600 | a duration with its unit",
+                "refunds.providers.stripe.contract.polling | 5s,60 | a duration with its unit",
+                "refunds.providers.stripe.contract.polling[0] | 60 | a duration with its unit",
+                "REFUNDS_LEASE | ${UNSET:30} | a duration with its unit",
+                "REFUNDS_APPROVAL_ABOVE_EUR | '' | a whole number",
+                "REFUNDS_APPROVAL_ABOVE | 5000 | a group of settings",
+                "REFUNDS_DB | hidden | is not a setting",
+                "REFUNDS_DB_PORT | 3306 | is not a setting",
+                "REFUNDS_CALLERS_SHOP_SECRETS_0 | ${A_LONG_NAME_FOR_THE_SECRET_OF_THE_SHOP} | that is not set",
+                "REFUNDS_PROVIDERS_STRIPE_WEBHOOK_SECRETS_1 | hidden | without gaps",
+                "REFUNDS_PROVIDERS_STRIPE_HASH_KEY | hidden | is not a setting",
+                "REFUNDS_PROVIDERS_STRIPPE_API_KEY | hidden | type must be one of",
+                "refunds.desk.dashboards.strpe | https://hidden | may name only [stripe]",
+                "refunds.operators[0].callers | shpo | may name only [shop]",
+                "refunds.db.password:hidden | x | refunds.db.password is not read"
+            })
+    void value_that_would_be_misread_or_ignored_is_refused(String name, String value, String error) {
+        set(name, value);
+
+        assertThat(errors()).singleElement().asString().contains(error).doesNotContain("hidden");
+    }
+
+    @Test
+    void all_errors_of_a_yaml_file_come_at_once() throws IOException {
+        String yaml = """
+                refunds:
+                  approvals.above.EUR: 5000
+                  review:
+                  sweepEvery: 0s
+                  callers:
+                    shop:
+                      limit: {EUR: 5000}
+                  providers.stripe.contract.max-in-flight: 3600
+                """;
+        var loader = new YamlPropertySourceLoader();
+        var resource = new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8));
+        StandardEnvironment environment = environment();
+        environment.getPropertySources().addLast(loader.load("yaml", resource).getFirst());
+
+        assertThat(SettingsCheck.validate(SettingsCheck.settingsOf(environment)))
+                .map(error -> error.substring(0, error.indexOf(' ')))
+                .containsExactlyInAnyOrder(
+                        "refunds.approvals.above.EUR",
+                        "refunds.sweep-every",
+                        "refunds.callers.shop.limit.EUR",
+                        "refunds.providers.stripe.contract.max-in-flight");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REFUNDS", "REFUNDS_DB", "REFUNDS_TEMPORAL", "REFUNDS_PROVIDERS", "REFUNDS_CALLERS_SHOP"})
+    void variables_of_a_kubernetes_service_are_no_settings_but_fill_placeholders(String service) {
+        variables.putAll(Map.of(
+                service + "_SERVICE_HOST", "10.0.0.7",
+                service + "_SERVICE_PORT", "8080",
+                service + "_SERVICE_PORT_HTTP", "8080",
+                service + "_PORT", "tcp://10.0.0.7:8080",
+                service + "_PORT_8080_TCP", "tcp://10.0.0.7:8080",
+                service + "_PORT_8080_TCP_PROTO", "tcp",
+                service + "_PORT_8080_TCP_PORT", "8080",
+                service + "_PORT_8080_TCP_ADDR", "10.0.0.7"));
+        set("REFUNDS_DB_URL", "jdbc:mysql://${" + service + "_SERVICE_HOST}/refunds");
+
+        assertThat(errors()).isEmpty();
+        RefundsProperties bound = settings().bindOrCreate("refunds", RefundsProperties.class);
+        assertThat(bound.providers()).containsOnlyKeys("stripe");
+        assertThat(bound.db().url()).isEqualTo("jdbc:mysql://10.0.0.7/refunds");
+    }
+
+    @Test
+    void overridden_settings_placeholders_and_the_variables_of_commands_and_clients_are_allowed() {
+        set("refunds.db.user", "overridden");
+        set("refunds.callers.shop.secrets[0]", "overridden");
+        set("refunds.callers.shop.secrets[1]", "overridden");
+        set("refunds.providers.stripe.apiKey", "overridden");
+        set("refunds.lease", "${REFUNDS_OUR_LEASE}");
+        set("REFUNDS_OUR_LEASE", "20s");
+        set("refunds.providers.gone.enabled", "false");
+        set("refunds.providers.gone.token", SECRET);
+        List.of("URL", "CALLER", "SECRET", "OPERATOR", "OPERATOR_PASSWORD", "DB_MIGRATION_USER", "DB_USER_HOSTS")
+                .forEach(name -> set("REFUNDS_" + name, "any"));
+        List.of("URL", "CALLER", "SECRET", "BEARER_KEY").forEach(name -> set("REFUND_FENCE_" + name, "any"));
+
+        assertThat(errors()).isEmpty();
+    }
+
+    private void set(String name, String value) {
+        (Character.isUpperCase(name.charAt(0)) ? variables : file).put(name, value);
+    }
+
+    private List<String> errors() {
+        return SettingsCheck.validate(settings());
+    }
+
+    private Binder settings() {
+        return SettingsCheck.settingsOf(environment());
+    }
+
+    private StandardEnvironment environment() {
+        var environment = new StandardEnvironment();
+        String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+        environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, variables));
+        environment.getPropertySources().addLast(new MapPropertySource("file", file));
+        return environment;
+    }
+}
