@@ -3,6 +3,7 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.Application;
 import dev.refundfence.app.settings.RefundsProperties;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -27,7 +28,20 @@ final class Serve implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Application.main(settings.toArray());
+        // Spring's own shutdown hook waits for the start to end, and that may wait minutes for the database or
+        // Temporal.
+        Thread starting = Thread.currentThread();
+        var isStarting = new AtomicBoolean(true);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            if (isStarting.get()) {
+                starting.interrupt();
+            }
+        }));
+        try {
+            Application.main(settings.toArray());
+        } finally {
+            isStarting.set(false);
+        }
         return KEEP_RUNNING;
     }
 }

@@ -36,7 +36,10 @@ public final class RequestSecurityChecks {
     }
 
     public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
-        String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
+        // Not from Host, which a proxy may have replaced, or have written without the port or with the default one.
+        int port = request.getServerPort();
+        String own = request.getScheme() + "://" + request.getServerName()
+                + (port == (request.isSecure() ? 443 : 80) ? "" : ":" + port);
         boolean isSameOrigin = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                 && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
                         .allMatch(own::equalsIgnoreCase);
@@ -63,7 +66,8 @@ public final class RequestSecurityChecks {
 
     /** Returns the sender's address; null if a proxy header holds no IP address. Never uses DNS. */
     private static @Nullable InetAddress remoteAddress(HttpServletRequest request) {
-        String text = request.getRemoteAddr();
+        // Spring's own handling of proxies' headers puts an IPv6 address in brackets.
+        String text = request.getRemoteAddr().replaceAll("^\\[|]$", "");
         try {
             // Brackets accept only an IPv6 literal, and ::ffff:a.b.c.d is read as IPv4.
             return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : "[::ffff:" + text + "]");

@@ -225,7 +225,8 @@ public final class DatabaseStartup {
                 case 1054, 1146 -> "Run the command migrate of this version.";
                 case 1040, 1203, 1226 -> "Raise max_connections or the user's own limit: each instance takes 43.";
                 case 1205 -> LOCK_ADVICE;
-                case 1290, 1792, 1836 -> "Name the primary in REFUNDS_DB_URL, or switch read_only off.";
+                case 1015, 1036, 1290, 1792, 1836, 1874 ->
+                    "Name the primary in REFUNDS_DB_URL, or switch read_only and innodb_read_only off.";
                 case 1665 -> "Set binlog_format=ROW on the server: STATEMENT cannot log READ COMMITTED transactions.";
                 case 1820, 1862 -> "Give the user a new password (ALTER USER), then update " + loginVariables + ".";
                 case 3118, 4151 -> "Let an administrator run: ALTER USER <user> ACCOUNT UNLOCK.";

@@ -46,7 +46,6 @@ class RequestLimitsIT {
         "POST /webhooks/stripe,     Stripe-Signature",
         "POST /webhooks/ledger,     Webhook-Signature",
         "GET /v1/refunds,           Signature-Input",
-        "GET /operator/v1/reviews,  Authorization",
         "GET /desk/login,           Accept-Language"
     })
     void a_long_header_is_refused_by_name(String call, String name) {
@@ -70,12 +69,23 @@ class RequestLimitsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Cookie: other=", "Referer: http://127.0.0.1/desk/find?q="})
-    void what_a_browser_adds_may_be_longer_but_is_bounded_too(String header) {
-        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(4_000)))
+    @CsvSource({
+        "Cookie: other=,                          30000, 66000",
+        "X-Amzn-Oidc-Data: eyJ,                   30000, 66000",
+        "Authorization: Negotiate Y,              30000, 66000",
+        "Referer: http://127.0.0.1/desk/find?q=,  4000,  8192"
+    })
+    void what_a_browser_or_proxy_adds_may_be_longer_but_is_bounded_too(String header, int allowed, int tooLong) {
+        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(allowed)))
                 .startsWith("HTTP/1.1 200");
-        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(8_192)))
+        assertThat(RawRequest.call(URL, "GET /desk/login", header + "a".repeat(tooLong)))
                 .startsWith("HTTP/1.1 400");
+    }
+
+    @Test
+    void a_long_query_is_refused() {
+        assertThat(RawRequest.call(URL, "GET /desk/find?q=" + "a".repeat(8_192), "Accept: text/html"))
+                .contains("request_invalid", "at most 8192 characters");
     }
 
     @ParameterizedTest

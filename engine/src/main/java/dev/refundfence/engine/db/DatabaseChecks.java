@@ -23,7 +23,8 @@ public final class DatabaseChecks {
 
     /** Selects the session settings that {@link #sessionErrors} checks. The zone's offset and the lock wait are in seconds. */
     static final String SESSION_SETTINGS_SQL = """
-            SELECT @@read_only AS read_only, @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
+            SELECT @@read_only AS read_only, @@innodb_read_only AS innodb_read_only,
+                @@transaction_isolation AS isolation_level, @@session.time_zone AS zone,
                 TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), CURRENT_TIMESTAMP()) AS zone_offset,
                 @@innodb_lock_wait_timeout AS lock_wait""";
 
@@ -130,7 +131,7 @@ public final class DatabaseChecks {
     /** The wrong settings in a row of {@link #SESSION_SETTINGS_SQL}, each with its fix. */
     static List<String> sessionErrors(Record session) {
         List<String> errors = new ArrayList<>();
-        if (session.get("read_only", Boolean.class)) {
+        if (session.get("read_only", Boolean.class) || session.get("innodb_read_only", Boolean.class)) {
             errors.add("the server is read-only: name the primary in REFUNDS_DB_URL; nothing is read from replicas");
         }
         String isolation = session.get("isolation_level", String.class);

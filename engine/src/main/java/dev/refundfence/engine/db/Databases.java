@@ -69,8 +69,8 @@ public final class Databases {
     private static final class ReadOnlyConnectionEvictor implements SQLExceptionOverride {
 
         // MySQL's error codes for a write that is refused by --read-only, in a read-only transaction, and in read-only
-        // mode.
-        private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836);
+        // mode; and those of --innodb-read-only.
+        private static final Set<Integer> READ_ONLY_ERRORS = Set.of(1290, 1792, 1836, 1015, 1036, 1874);
 
         private static final Duration MIN_EVICTION_INTERVAL = Duration.ofSeconds(1);
 

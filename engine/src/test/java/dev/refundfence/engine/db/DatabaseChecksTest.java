@@ -15,6 +15,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
 class DatabaseChecksTest {
@@ -107,9 +109,10 @@ class DatabaseChecksTest {
         }
     }
 
-    @Test
-    void read_only_server_is_refused() {
-        String readOnly = DatabaseChecks.SESSION_SETTINGS_SQL.replace("@@read_only", "TRUE");
+    @ParameterizedTest
+    @ValueSource(strings = {"@@read_only", "@@innodb_read_only"})
+    void read_only_server_is_refused(String variable) {
+        String readOnly = DatabaseChecks.SESSION_SETTINGS_SQL.replace(variable, "TRUE");
 
         assertThat(DatabaseChecks.sessionErrors(store.transactions.read(sql -> sql.fetchSingle(readOnly))))
                 .singleElement()

@@ -11,6 +11,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
@@ -18,8 +20,8 @@ import org.springframework.http.MediaType;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Refuses a request with an overlong header, or a path outside the servlet context path, before any other filter or
- * controller parses it. Thread-safe.
+ * Refuses a request with an overlong address or header, or a path outside the servlet context path, before any other filter or controller
+ * parses it. Thread-safe.
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 public final class HeaderLimitFilter implements Filter {
@@ -27,20 +29,32 @@ public final class HeaderLimitFilter implements Filter {
     // In characters. The longest header of our own clients, Signature-Input, has under 400.
     private static final int MAX_HEADER_LENGTH = 2_048;
 
+    // The headers that we parse or repeat. Others are limited only by Tomcat, all together, because an authenticating
+    // proxy
+    // adds tokens, groups and certificates of many kilobytes, in Authorization too.
+    private static final Pattern LIMITED_HEADER = Pattern.compile(
+            "(?i).*signature.*|(accept|content-|paypal-|webhook-).*|idempotency-key|origin|host|x-forwarded-(host|prefix)");
+
+    // Of the request's address and of Referer, which a redirect may repeat.
+    private static final int MAX_URL_LENGTH = 8_192;
+
     @Override
     public void doFilter(ServletRequest received, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         HttpServletRequest request = (HttpServletRequest) received;
         for (String name : Collections.list(request.getHeaderNames())) {
+            int limit = limitOf(name);
             // A repeated header is measured as a whole, because parsers join its values.
-            if (!isCookieOrReferer(name)
-                    && !isJwt(request, name)
-                    && String.join(",", Collections.list(request.getHeaders(name)))
-                                    .length()
-                            > MAX_HEADER_LENGTH) {
-                refuse(response, "the header " + name + " may have at most " + MAX_HEADER_LENGTH + " characters");
+            if (String.join(",", Collections.list(request.getHeaders(name))).length() > limit) {
+                refuse(response, "the header " + name + " may have at most " + limit + " characters");
                 return;
             }
+        }
+        if (request.getRequestURI().length()
+                        + Objects.toString(request.getQueryString(), "").length()
+                > MAX_URL_LENGTH) {
+            refuse(response, "the path and query may have at most " + MAX_URL_LENGTH + " characters");
+            return;
         }
         // With the context path /refunds, Tomcat also accepts //refunds, for which Spring would throw. Refuse such a
         // path here.
@@ -70,15 +84,10 @@ public final class HeaderLimitFilter implements Filter {
         };
     }
 
-    // A single sign-on token (JWT) is exempt from the header length limit, because it lists all of the user's groups.
-    private static boolean isJwt(HttpServletRequest request, String name) {
-        return name.equalsIgnoreCase(HttpHeaders.AUTHORIZATION)
-                && request.getHeader(name).startsWith("Bearer eyJ");
-    }
-
-    // Cookie and Referer are exempt from the header length limit, because a browser's user cannot shorten them. Tomcat
-    // still limits all headers together to 8 KiB.
-    private static boolean isCookieOrReferer(String name) {
-        return name.equalsIgnoreCase(HttpHeaders.COOKIE) || name.equalsIgnoreCase(HttpHeaders.REFERER);
+    private static int limitOf(String header) {
+        if (header.equalsIgnoreCase(HttpHeaders.REFERER)) {
+            return MAX_URL_LENGTH;
+        }
+        return LIMITED_HEADER.matcher(header).matches() ? MAX_HEADER_LENGTH : Integer.MAX_VALUE;
     }
 }

@@ -33,7 +33,7 @@ public enum RequestProblem implements ProblemCode {
      */
     REPLAYED_REQUEST(401, "Request replayed"),
     /**
-     * The request is not well-formed HTTP, has a header of more than 2,048 characters, or broke off. Fix what
+     * The request is not well-formed HTTP, has an overlong address or header, or broke off. Fix what
      * {@code detail} names, and send it again.
      */
     REQUEST_INVALID(400, "Request invalid"),
