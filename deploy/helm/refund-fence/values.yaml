@@ -107,7 +107,8 @@ startupProbe:
   httpGet: {path: /actuator/health/liveness, port: management}
   periodSeconds: 3
   failureThreshold: 60
-# Liveness does not depend on MySQL or Temporal: a restart would lose the providers' replies that wait for the database.
+# Liveness fails if a background task hangs or keeps crashing (docs/how-to/operate.md).
+# It does not depend on MySQL or Temporal: a restart would lose the providers' replies that wait for the database.
 livenessProbe:
   httpGet: {path: /actuator/health/liveness, port: management}
   timeoutSeconds: 5

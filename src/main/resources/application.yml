@@ -38,6 +38,10 @@ server:
   forward-headers-strategy: none
   # A body is read before its sender is authenticated. This many of maximum size fit into half of a 512 MiB heap.
   tomcat.max-connections: 1000
+  # Longer than the 60 s of nginx and AWS's load balancer, which answer 502 if we close a connection just as they use it again.
+  tomcat.keep-alive-timeout: 75s
+  # An authenticating proxy's tokens and cookies exceed the default of 8 KB. HeaderLimitFilter limits the headers that we parse.
+  max-http-request-header-size: 64KB
   error.include-message: never
 
 springdoc:
@@ -85,6 +89,8 @@ management:
         # Accepting refunds needs only the database, so a Temporal outage does not affect readiness.
         readiness:
           include: readinessState,database
+        liveness:
+          include: livenessState,tasks
   health:
     db:
       enabled: false

@@ -7,6 +7,7 @@ import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.RequestAuthenticator;
 import dev.refundfence.http.SignedPaths;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
@@ -83,7 +84,8 @@ class LedgerConfiguration implements WebMvcConfigurer {
                         .map(caller -> new Relay(
                                 caller.getKey(), caller.getValue(), events.forCaller(caller.getKey()), sender))
                         .toList(),
-                events::prune);
+                events::prune,
+                new TaskWatch(System::nanoTime));
     }
 
     @Bean

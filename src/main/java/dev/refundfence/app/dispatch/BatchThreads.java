@@ -4,10 +4,9 @@ import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.http.task.PollingTask;
+import dev.refundfence.http.task.TaskWatch;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,54 +21,36 @@ final class BatchThreads implements SmartLifecycle {
     private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
 
     private final BatchRunner runner;
-    private final CountDownLatch stopping = new CountDownLatch(1);
-    private volatile List<Thread> threads = List.of();
+    private final PollingTask checks;
+    private final PollingTask runs;
+    private volatile boolean isRunning;
 
-    BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers) {
+    BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers, TaskWatch watch) {
         this.runner = new BatchRunner(transactions, intake, providers, BATCH_LEASE);
+        this.checks = new PollingTask("batch-check", TaskWatch.USUAL_LIMIT, watch);
+        this.runs = new PollingTask("batch-run", TaskWatch.USUAL_LIMIT, watch);
     }
 
     @Override
     public void start() {
-        threads = List.of(
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("batch-check")
-                        .start(() -> repeatUntilStopped(runner::checkUploadedBatches)),
-                Thread.ofPlatform()
-                        .daemon()
-                        .name("batch-run")
-                        .start(() -> repeatUntilStopped(runner::advanceStartedBatches)));
+        checks.start(IDLE_PAUSE, () -> tryStep(runner::checkUploadedBatches));
+        runs.start(IDLE_PAUSE, () -> tryStep(runner::advanceStartedBatches));
+        isRunning = true;
     }
 
     /** Waits briefly for the threads. If a step is cut off by the shutdown, the next instance that takes its batch repeats it. */
     @Override
     public void stop() {
-        stopping.countDown();
-        try {
-            for (Thread thread : threads) {
-                thread.join(BATCH_LEASE);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        threads = List.of();
+        checks.stop();
+        runs.stop();
+        checks.awaitEnd(BATCH_LEASE);
+        runs.awaitEnd(BATCH_LEASE);
+        isRunning = false;
     }
 
     @Override
     public boolean isRunning() {
-        return !threads.isEmpty();
-    }
-
-    private void repeatUntilStopped(BooleanSupplier step) {
-        try {
-            Duration pause = IDLE_PAUSE;
-            while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = tryStep(step) ? Duration.ZERO : IDLE_PAUSE;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        return isRunning;
     }
 
     private static boolean tryStep(BooleanSupplier step) {

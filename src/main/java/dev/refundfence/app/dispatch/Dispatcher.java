@@ -4,6 +4,8 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.http.task.PollingTask;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
@@ -17,7 +19,6 @@ import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,26 +39,40 @@ public final class Dispatcher {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
+    // A round calls only the database, where every statement has a time-out.
+    private static final Duration ROUND_LIMIT = Duration.ofMinutes(2);
+
     private final Admissions admissions;
     private final PermitBalances permitBalances;
     private final OutflowCalls outflowCalls;
     private final WorkflowClient client;
-    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final TaskWatch watch;
+    private final PollingTask rounds;
     // The executor has no limit of its own, because Admissions limits how much work is admitted at once.
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("dispatch-", 0).factory());
+    private volatile long pausedUntilNanos = System.nanoTime();
 
     public Dispatcher(
-            Admissions admissions, PermitBalances permitBalances, OutflowCalls outflowCalls, WorkflowClient client) {
+            Admissions admissions,
+            PermitBalances permitBalances,
+            OutflowCalls outflowCalls,
+            WorkflowClient client,
+            TaskWatch watch) {
         this.admissions = admissions;
         this.permitBalances = permitBalances;
         this.outflowCalls = outflowCalls;
         this.client = client;
+        this.watch = watch;
+        this.rounds = new PollingTask("dispatcher", ROUND_LIMIT, watch);
     }
 
     /** Starts the thread that picks up due refunds and look-ups ten times a second. Call it once. */
     public void start() {
-        Thread.ofPlatform().daemon().name("dispatcher").start(this::dispatchUntilStopped);
+        rounds.start(POLL_INTERVAL, () -> {
+            dispatchDueWork();
+            return false;
+        });
     }
 
     /**
@@ -66,34 +81,26 @@ public final class Dispatcher {
      */
     public void stop() {
         admissions.close();
-        stopping.countDown();
+        rounds.stop();
     }
 
     /** After {@link #stop}: waits until all workflow starts and look-ups have ended, and returns whether they did in that time. */
     public boolean awaitEnd(Duration atMost) throws InterruptedException {
-        return threads.awaitTermination(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        long deadline = System.nanoTime() + atMost.toNanos();
+        boolean hasRoundEnded = rounds.awaitEnd(atMost);
+        threads.shutdown();
+        return threads.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS) && hasRoundEnded;
     }
 
-    private void dispatchUntilStopped() {
-        try {
-            Duration pause = Duration.ZERO;
-            while (!stopping.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
-                pause = tryToDispatchDueWork() ? POLL_INTERVAL : PAUSE_AFTER_FAILURE;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            threads.shutdown();
+    private void dispatchDueWork() {
+        if (System.nanoTime() - pausedUntilNanos < 0) {
+            return;
         }
-    }
-
-    private boolean tryToDispatchDueWork() {
         try {
             admissions.admitDueWork().forEach(work -> inBackground(() -> dispatch(work)));
-            return true;
         } catch (RuntimeException e) {
             LOG.warn("the dispatcher's round failed, the next one will retry", e);
-            return false;
+            pausedUntilNanos = System.nanoTime() + PAUSE_AFTER_FAILURE.toNanos();
         }
     }
 
@@ -109,7 +116,7 @@ public final class Dispatcher {
         try {
             threads.execute(() -> {
                 try {
-                    task.run();
+                    watch.run("dispatch", TaskWatch.USUAL_LIMIT, task);
                 } catch (RuntimeException e) {
                     LOG.warn("admitted work could not be begun, and will be due again", e);
                 }

@@ -19,6 +19,8 @@ final class Sweep {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
     private static final int PAGE_SIZE = 100;
+    // Keeps a pass well below the time after which it would count as hanging.
+    private static final int MAX_PAGES = 100;
 
     private final Holds holds;
     private final LowBalances lowBalances;
@@ -41,9 +43,10 @@ final class Sweep {
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void sweep() {
         try {
-
-            while (holds.reevaluateAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
-                    || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
+            int pages = 0;
+            while (pages++ < MAX_PAGES
+                    && (holds.reevaluateAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
+                            || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE)) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
 

@@ -211,8 +211,18 @@ public final class Settlements {
         }
     }
 
-    /** Finishes comparing a stored file with our records after a crash, so that nobody has to upload the file again. */
+    // On a thread of its own, like an upload's comparison, because a large file takes so long that the task would count
+    // as hanging.
     @Scheduled(fixedRate = 1, initialDelay = 1, timeUnit = TimeUnit.MINUTES)
+    void resumeInBackground() {
+        Thread.ofVirtual()
+                .name("settlement-resume")
+                .uncaughtExceptionHandler((thread, failure) ->
+                        LOG.warn("an interrupted comparison could not be resumed, will retry", failure))
+                .start(this::resumeInterruptedComparison);
+    }
+
+    /** Finishes comparing a stored file with our records after a crash, so that nobody has to upload the file again. */
     public void resumeInterruptedComparison() {
         SettlementFile interrupted = files.findInterruptedComparison();
         if (interrupted != null && fileIdsInProgress.add(interrupted.id())) {

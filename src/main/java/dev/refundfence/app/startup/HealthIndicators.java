@@ -4,15 +4,20 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.temporal.TemporalCheck;
 import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.http.task.TaskWatch;
 import io.grpc.StatusRuntimeException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.stereotype.Component;
 
 /** The components of {@code /actuator/health}. Each is shown under its bean name. */
@@ -61,8 +66,9 @@ final class HealthIndicators {
             try (Connection connection = pool.getConnection()) {
                 connection.setNetworkTimeout(Runnable::run, (int) TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS));
                 try (Statement statement = connection.createStatement();
-                        ResultSet row = statement.executeQuery("SELECT @@read_only")) {
-                    return row.next() && row.getBoolean(1);
+                        // Aurora's readers set only the second.
+                        ResultSet row = statement.executeQuery("SELECT @@read_only, @@innodb_read_only")) {
+                    return row.next() && (row.getBoolean(1) || row.getBoolean(2));
                 }
             }
         }
@@ -98,6 +104,49 @@ final class HealthIndicators {
                     ? Health.up()
                     : down("the database could not be checked against Temporal lately, so this instance"
                             + " neither sends nor cancels: see its log");
+        }
+    }
+
+    /** Up while every background task works. It is part of liveness, so an outage of the database or Temporal must not bring it down. */
+    @Component("tasks")
+    static class TasksHealth implements HealthIndicator {
+
+        private final TaskWatch watch;
+        private final BooleanSupplier servicesAnswer;
+
+        @Autowired
+        TasksHealth(TaskWatch watch, DatabaseHealth database, TemporalCheck temporal) {
+            this(watch, () -> database.health().getStatus().equals(Status.UP) && answers(temporal));
+        }
+
+        TasksHealth(TaskWatch watch, BooleanSupplier servicesAnswer) {
+            this.watch = watch;
+            this.servicesAnswer = servicesAnswer;
+        }
+
+        @Override
+        public Health health() {
+            if (!watch.hanging().isEmpty() && !servicesAnswer.getAsBoolean()) {
+                watch.restartLimits();
+            }
+            List<String> failing = watch.failing();
+            List<String> hanging = watch.hanging();
+            return failing.isEmpty() && hanging.isEmpty()
+                    ? Health.up().build()
+                    : Health.down()
+                            .withDetail("failing", failing)
+                            .withDetail("hanging", hanging)
+                            .build();
+        }
+
+        // Not TemporalHealth, which is also down while the task that checks for a failover hangs.
+        private static boolean answers(TemporalCheck temporal) {
+            try {
+                temporal.describeNamespace();
+                return true;
+            } catch (StatusRuntimeException away) {
+                return false;
+            }
         }
     }
 }

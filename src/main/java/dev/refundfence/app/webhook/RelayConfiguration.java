@@ -3,6 +3,7 @@ package dev.refundfence.app.webhook;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.outbox.EventOutbox;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.http.webhook.DueEvent;
 import dev.refundfence.http.webhook.EventSource;
 import dev.refundfence.http.webhook.HttpWebhookSender;
@@ -25,7 +26,7 @@ import org.springframework.context.annotation.Configuration;
 class RelayConfiguration {
 
     @Bean
-    Relays relays(RefundsProperties properties, EventOutbox outbox) {
+    Relays relays(RefundsProperties properties, EventOutbox outbox, TaskWatch watch) {
         WebhookSender sender = new HttpWebhookSender(Clock.systemUTC(), WebhookSender.TIMEOUT);
         return new Relays(
                 properties.callers().entrySet().stream()
@@ -36,7 +37,8 @@ class RelayConfiguration {
                                         new OutboxSource(outbox, new Caller(caller.getKey())),
                                         sender)))
                         .toList(),
-                outbox::prune);
+                outbox::prune,
+                watch);
     }
 
     record OutboxSource(EventOutbox outbox, Caller caller) implements EventSource {

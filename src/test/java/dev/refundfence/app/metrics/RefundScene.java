@@ -28,6 +28,7 @@ import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
@@ -122,7 +123,7 @@ public final class RefundScene {
                 new EvidenceInbox(transactions),
                 new Providers(Map.of()),
                 new ProviderControls(transactions));
-        return new Dispatcher(admissions, balances, outflows, client);
+        return new Dispatcher(admissions, balances, outflows, client, new TaskWatch(System::nanoTime));
     }
 
     ClaimAnswer claim(long jobId) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.http.webhook.Receiver.Arrival;
@@ -137,7 +138,8 @@ class RelayTest {
         int events = 3;
         Set<String> refused = ConcurrentHashMap.newKeySet();
         receiver.behaviour = exchange -> exchange.sendResponseHeaders(isUnlucky(exchange, refused) ? 500 : 204, -1);
-        List<Relays> instances = Stream.generate(() -> new Relays(List.of(scene.relay(receiver, courier)), age -> {}))
+        List<Relays> instances = Stream.generate(() ->
+                        new Relays(List.of(scene.relay(receiver, courier)), age -> {}, new TaskWatch(System::nanoTime)))
                 .limit(2)
                 .toList();
         instances.forEach(Relays::start);

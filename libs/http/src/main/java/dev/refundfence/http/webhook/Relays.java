@@ -1,8 +1,9 @@
 package dev.refundfence.http.webhook;
 
+import dev.refundfence.http.task.PollingTask;
+import dev.refundfence.http.task.TaskWatch;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.springframework.context.SmartLifecycle;
@@ -14,61 +15,45 @@ import org.springframework.scheduling.annotation.Scheduled;
  */
 public final class Relays implements SmartLifecycle {
 
-    private static final long IDLE_POLL_MILLIS = 1_000;
+    private static final Duration IDLE_PAUSE = Duration.ofSeconds(1);
 
     // How long events are kept: long enough for an operator to look for one that a receiver missed.
     private static final Duration RETENTION = Duration.ofDays(30);
 
     private final List<Relay> relays;
     private final Consumer<Duration> deleteOlderThan;
-    private final CountDownLatch stopSignal = new CountDownLatch(1);
-    private volatile List<Thread> relayThreads = List.of();
+    private final TaskWatch watch;
+    private volatile List<PollingTask> tasks = List.of();
 
     /** {@code deleteOlderThan} deletes old events of all receivers, delivered or not. */
-    public Relays(List<Relay> relays, Consumer<Duration> deleteOlderThan) {
+    public Relays(List<Relay> relays, Consumer<Duration> deleteOlderThan, TaskWatch watch) {
         this.relays = List.copyOf(relays);
         this.deleteOlderThan = deleteOlderThan;
+        this.watch = watch;
     }
 
     @Override
     public void start() {
-        relayThreads = relays.stream()
-                .map(relay -> Thread.ofVirtual().name("webhooks").start(() -> runUntilStopped(relay)))
-                .toList();
+        tasks = relays.stream().map(this::startDelivering).toList();
     }
 
-    private void runUntilStopped(Relay relay) {
-        long pause = IDLE_POLL_MILLIS;
-        while (!awaitStop(pause)) {
-            pause = relay.deliverPage() ? 0 : IDLE_POLL_MILLIS;
-        }
+    private PollingTask startDelivering(Relay relay) {
+        var task = new PollingTask("webhooks-" + relay.receiver(), TaskWatch.USUAL_LIMIT, watch);
+        task.start(IDLE_PAUSE, relay::deliverPage);
+        return task;
     }
 
-    private boolean awaitStop(long millis) {
-        try {
-            return stopSignal.await(millis, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
-    }
-
+    /** Waits no longer than the events' lease, after which another relay sends them anyway. */
     @Override
     public void stop() {
-        stopSignal.countDown();
-        try {
-            for (Thread thread : relayThreads) {
-                thread.join();
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        relayThreads = List.of();
+        tasks.forEach(PollingTask::stop);
+        tasks.forEach(task -> task.awaitEnd(Relay.LEASE));
+        tasks = List.of();
     }
 
     @Override
     public boolean isRunning() {
-        return !relayThreads.isEmpty();
+        return !tasks.isEmpty();
     }
 
     @Scheduled(initialDelay = 1, fixedDelay = 60, timeUnit = TimeUnit.MINUTES)

@@ -1,0 +1,90 @@
+package dev.refundfence.http.task;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Knows which background tasks hang, and which end with an {@link Error}. An exception does not count, because an outage of the database
+ * causes one in every run. Thread-safe.
+ */
+public final class TaskWatch {
+
+    /** For a task that may call another service many times in one run. */
+    public static final Duration USUAL_LIMIT = Duration.ofMinutes(15);
+
+    // A task gets this long to recover. It also lets a new instance serve for a while if the error comes from stored
+    // data.
+    private static final Duration ERROR_LIMIT = Duration.ofMinutes(1);
+
+    private final LongSupplier nanoClock;
+    private final Set<Run> runs = ConcurrentHashMap.newKeySet();
+    private final Map<String, Long> failingSince = new ConcurrentHashMap<>();
+
+    // Not a record, because two runs of one task are different runs.
+    private static final class Run {
+        final String task;
+        final Duration limit;
+        volatile long since;
+
+        Run(String task, Duration limit, long since) {
+            this.task = task;
+            this.limit = limit;
+            this.since = since;
+        }
+    }
+
+    /** {@code nanoClock} is like {@link System#nanoTime}. */
+    public TaskWatch(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
+
+    /** Runs {@code work} on this thread, and throws what it throws. The task hangs while a run has lasted longer than {@code limit}. */
+    public void run(String task, Duration limit, Runnable work) {
+        Run run = new Run(task, limit, nanoClock.getAsLong());
+        runs.add(run);
+        try {
+            work.run();
+            failingSince.remove(task);
+        } catch (RuntimeException e) {
+            failingSince.remove(task);
+            throw e;
+        } catch (Error e) {
+            failingSince.putIfAbsent(task, nanoClock.getAsLong());
+            throw e;
+        } finally {
+            runs.remove(run);
+        }
+    }
+
+    /** The sorted names of the tasks that threw an {@link Error} over a minute ago, and have had no run without one since. */
+    public List<String> failing() {
+        return failingSince.entrySet().stream()
+                .filter(task -> isOver(task.getValue(), ERROR_LIMIT))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
+    /** The sorted names of the tasks that hang. */
+    public List<String> hanging() {
+        return runs.stream()
+                .filter(run -> isOver(run.since, run.limit))
+                .map(run -> run.task)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Lets the limits of the runs in progress begin again, because the runs may be waiting for a service that is away. */
+    public void restartLimits() {
+        runs.forEach(run -> run.since = nanoClock.getAsLong());
+    }
+
+    private boolean isOver(long since, Duration limit) {
+        return nanoClock.getAsLong() - since > limit.toNanos();
+    }
+}
