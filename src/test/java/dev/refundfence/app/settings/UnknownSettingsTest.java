@@ -11,8 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.boot.support.SpringApplicationJsonEnvironmentPostProcessor;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -121,6 +123,17 @@ class UnknownSettingsTest {
                         "refunds.sweep-every",
                         "refunds.callers.shop.limit.EUR",
                         "refunds.providers.stripe.contract.max-in-flight");
+    }
+
+    @Test
+    void keys_in_a_json_variable_are_checked_one_by_one() {
+        set("SPRING_APPLICATION_JSON", "{\"refunds\": {\"sweepEvery\": \"9s\", \"leese\": \"9s\"}}");
+        StandardEnvironment environment = environment();
+        new SpringApplicationJsonEnvironmentPostProcessor()
+                .postProcessEnvironment(environment, new SpringApplication());
+
+        assertThat(SettingsCheck.validate(SettingsCheck.settingsOf(environment)))
+                .containsExactly("refunds.leese is not a setting; the nearest one is refunds.lease");
     }
 
     @ParameterizedTest

@@ -4,10 +4,8 @@ import static dev.refundfence.http.settings.KnownSettings.distance;
 import static dev.refundfence.http.settings.KnownSettings.letters;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -56,11 +54,11 @@ final class UnknownSettings {
         List<String> errors = new ArrayList<>();
         for (IterableConfigurationPropertySource source : sources) {
             boolean isEnvironment = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
-            Set<String> read = namesReadFrom(source);
+            List<ConfigurationProperty> read = readFrom(source);
             properties(source)
-                    .filter(given -> !read.contains(spelling(given))
+                    .filter(given -> isMeantForUs(given.getName(), isEnvironment)
+                            && read.stream().noneMatch(other -> isSame(given, other))
                             && !known.otherNames().contains(spelling(given))
-                            && isMeantForUs(given.getName(), isEnvironment)
                             && !isAdapterKey(given.getName())
                             && !given.getValue().toString().isEmpty()
                             && skipped.stream().noneMatch(group -> isAtOrUnder(group, given.getName()))
@@ -72,8 +70,8 @@ final class UnknownSettings {
         return errors;
     }
 
-    private Set<String> namesReadFrom(ConfigurationPropertySource source) {
-        Set<String> read = new HashSet<>();
+    private List<ConfigurationProperty> readFrom(ConfigurationPropertySource source) {
+        List<ConfigurationProperty> read = new ArrayList<>();
         new Binder(source).bind(known.prefix(), Bindable.of(known.type()), new BindHandler() {
             // A map with an empty name takes every key of its group, so it proves nothing.
             @Override
@@ -101,7 +99,7 @@ final class UnknownSettings {
                 Class<?> kind = target.getType().toClass();
                 ConfigurationProperty property = context.getConfigurationProperty();
                 if (property != null && !kind.isRecord() && kind != Map.class) {
-                    read.add(spelling(property));
+                    read.add(property);
                 }
             }
         });
@@ -158,11 +156,18 @@ final class UnknownSettings {
                 .flatMap(name -> Stream.ofNullable(source.getConfigurationProperty(name)));
     }
 
+    private static boolean isSame(ConfigurationProperty one, ConfigurationProperty other) {
+        return one.getName().equals(other.getName()) || spelling(one).equals(spelling(other));
+    }
+
     /** The name as its source spells it, such as {@code REFUNDS_SWEEP_EVERY}. */
     private static String spelling(ConfigurationProperty property) {
+        String name = property.getName().toString();
+        // The origin of every key in SPRING_APPLICATION_JSON is that variable.
         return property.getOrigin() instanceof PropertySourceOrigin origin
+                        && letters(origin.getPropertyName()).equals(letters(name))
                 ? origin.getPropertyName()
-                : property.getName().toString();
+                : name;
     }
 
     private static boolean isAtOrUnder(ConfigurationPropertyName group, ConfigurationPropertyName name) {

@@ -1,0 +1,60 @@
+package dev.refundfence.app.startup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.services.Stack;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What load balancers and their health checks routinely send. */
+@EndToEndTest
+@Tag("slow")
+class LoadBalancerIT {
+    private static final Stack STACK = SharedStack.STACK;
+
+    @Test
+    void liveness_covers_the_background_tasks_and_neither_the_database_nor_temporal() {
+        assertThat(RawRequest.call(STACK.applicationManagementUrl(), "GET /actuator/health/liveness", "Accept: */*"))
+                .startsWith("HTTP/1.1 200")
+                .contains("\"tasks\"")
+                .doesNotContain("database", "temporal");
+    }
+
+    @Test
+    void health_check_may_use_head() {
+        assertThat(RawRequest.call(STACK.applicationManagementUrl(), "HEAD /actuator/health/readiness", "Accept: */*"))
+                .startsWith("HTTP/1.1 200");
+    }
+
+    @Test
+    void idle_connection_is_kept_for_longer_than_a_minute() {
+        assertThat(RawRequest.call(STACK.applicationUrl(), "HEAD /desk/login", "Connection: keep-alive"))
+                .contains("Keep-Alive: timeout=75");
+    }
+
+    @Test
+    void body_may_come_in_chunks_after_100_continue() throws Exception {
+        String[] password = RawRequest.password(STACK.operators().first()).split(": ", 2);
+        byte[] body = "{\"no_such_field\":1}".getBytes(UTF_8);
+        var request = HttpRequest.newBuilder(URI.create(STACK.applicationUrl() + "/operator/v1/events/redrive"))
+                .headers(password[0], password[1], "Content-Type", "application/json")
+                .expectContinue(true)
+                .POST(HttpRequest.BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(body)));
+
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            assertThat(http.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .contains("no_such_field");
+        }
+    }
+}
