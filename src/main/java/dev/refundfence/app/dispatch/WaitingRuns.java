@@ -83,8 +83,9 @@ final class WaitingRuns {
             initialDelayString = "${refunds.admission-timeout:15s}")
     void refreshNextPage() {
         try {
+            // The first failure ends the page, because each try takes a minute while Temporal is partly away.
             listNextPage().forEach(this::refresh);
-        } catch (DatabaseFailedException | StatusRuntimeException e) {
+        } catch (DatabaseFailedException | StatusRuntimeException | WorkflowServiceException e) {
             // The embedded test server can list no runs, and has no UI that could show them.
             boolean isEmbedded = Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
             LOG.atLevel(isEmbedded ? Level.DEBUG : Level.WARN)
@@ -126,8 +127,6 @@ final class WaitingRuns {
             }
         } catch (WorkflowNotFoundException ended) {
             LOG.debug("run {} has ended since it was listed", id, ended);
-        } catch (WorkflowServiceException e) {
-            LOG.warn("a waiting run could not be refreshed, will retry: {}", e.getMessage());
         }
     }
 

@@ -69,6 +69,19 @@ public final class SettingsCheck {
                 Files.isDirectory(temporary) && Files.isWritable(temporary),
                 "java.io.tmpdir must be a folder that can be written, and " + temporary
                         + " is not: mount a volume there, or name another with -Djava.io.tmpdir");
+        for (int i = 0; i < properties.operators().size(); i++) {
+            String key = PREFIX + ".operators[" + i + "].callers";
+            SettingsValidator.addErrorUnless(
+                    errors,
+                    !settings.bind(key, String.class).map(String::isBlank).orElse(false),
+                    key
+                            + " is empty: name the account's callers, or remove the account. Without this setting it sees all callers");
+        }
+        String passwordFile = properties.db().migrationPasswordFile();
+        SettingsValidator.addErrorUnless(
+                errors,
+                passwordFile.isBlank() || !Files.isReadable(Path.of(passwordFile)),
+                "refunds.db.migration-password-file must not be readable by the process that serves: only the command migrate needs it");
         errors.addAll(0, binder.errors());
         errors.addAll(properties.validate());
         return errors;
@@ -76,14 +89,14 @@ public final class SettingsCheck {
 
     /**
      * The database's settings, for a command that needs no others. Those may be missing or incomplete, as in a migration job that does not
-     * get the application's secrets.
+     * get the application's secrets. Such a job may also get a variable of the user's own without the file whose placeholder names it.
      *
-     * @throws StartRefusedException if any name is unknown, or a value of the database's settings has the wrong form
+     * @throws StartRefusedException if one of the database's settings has an unknown name, or a value of the wrong form
      */
     public static RefundsProperties.Db bindDatabase(Binder settings) {
         StrictBinder binder = new StrictBinder(settings);
         RefundsProperties.Db db = binder.bind(PREFIX + ".db", RefundsProperties.Db.class);
-        binder.refuseUnknown(knownSettings(settings));
+        binder.refuseUnknown(knownSettings(settings), PREFIX + ".db");
         if (!binder.errors().isEmpty()) {
             throw StartRefusedException.wrongConfiguration(binder.errors());
         }

@@ -31,6 +31,7 @@ class CommandSettingsTest {
         String file = yaml("""
                 spring.config.import: configtree:%s/
                 refunds:
+                  stripe-key: a name of the user's own, whose placeholder is in a file that the migration does not get
                   db: {url: "%s", user: %s, migration-user: %s, migration-password-file: "%s"}
                   callers.shop.secrets: ${NOT_GIVEN_TO_THE_MIGRATION}
                 """.formatted(

@@ -133,6 +133,13 @@ class LauncherTest {
                 .endsWith("unset unset kept\nexit 0");
     }
 
+    @Test
+    void empty_threshold_stays_set_so_that_it_is_refused(@TempDir Path home) throws Exception {
+        project(home, "echo \"[${REFUNDS_APPROVAL_ABOVE_EUR-unset}]\"");
+
+        assertThat(in(home, "mvn", Map.of("REFUNDS_APPROVAL_ABOVE_EUR", ""))).endsWith("[]\nexit 0");
+    }
+
     /** Apple's stub is first on the PATH, and reports the version of the newest JDK. Some shells also name it in JAVA_HOME. */
     @Test
     void apples_stub_is_neither_run_nor_taken_for_a_jdk(@TempDir Path home) throws Exception {

@@ -91,6 +91,8 @@ class UnknownSettingsTest {
                 "REFUNDS_PROVIDERS_STRIPPE_API_KEY | hidden | type must be one of",
                 "refunds.desk.dashboards.strpe | https://hidden | may name only [stripe]",
                 "refunds.operators[0].callers | shpo | may name only [shop]",
+                "refunds.operators[0].callers | '' | is empty",
+                "refunds.db.migration-password-file | pom.xml | must not be readable",
                 "refunds.db.password:hidden | x | refunds.db.password is not read"
             })
     void value_that_would_be_misread_or_ignored_is_refused(String name, String value, String error) {

@@ -62,8 +62,12 @@ class BackgroundTasksTest {
         });
 
         assertThatThrownBy(broken::run).isInstanceOf(NoClassDefFoundError.class);
-        assertThat(statusAfter(Duration.ofSeconds(59))).isEqualTo(Status.UP);
+        assertThat(statusAfter(Duration.ofHours(1))).as("after one error").isEqualTo(Status.UP);
+        watch.run("sweep", LIMIT, () -> {});
+
         assertThatThrownBy(broken::run).isInstanceOf(NoClassDefFoundError.class);
+        assertThatThrownBy(broken::run).isInstanceOf(NoClassDefFoundError.class);
+        assertThat(statusAfter(Duration.ofSeconds(59))).isEqualTo(Status.UP);
         assertThat(statusAfter(Duration.ofSeconds(2))).isEqualTo(Status.DOWN);
         assertThat(liveness.health().getDetails()).containsEntry("failing", List.of("sweep"));
 

@@ -42,7 +42,13 @@ public final class StrictBinder {
 
     /** After binding: adds an error for each key under {@code known}'s prefix that nothing reads. */
     public void refuseUnknown(KnownSettings known) {
-        errors.addAll(new UnknownSettings(known, sources).describe(refused));
+        errors.addAll(new UnknownSettings(known, sources).describe(name -> true, refused));
+    }
+
+    /** Likewise, but only for the keys under {@code group}, such as {@code refunds.db}. */
+    public void refuseUnknown(KnownSettings known, String group) {
+        errors.addAll(new UnknownSettings(known, sources)
+                .describe(ConfigurationPropertyName.of(group)::isAncestorOf, refused));
     }
 
     /** The errors so far. Each begins with its key and says the fix. */

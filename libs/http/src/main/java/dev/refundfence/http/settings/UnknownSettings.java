@@ -6,6 +6,7 @@ import static dev.refundfence.http.settings.KnownSettings.letters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -47,8 +48,9 @@ final class UnknownSettings {
                 .toList();
     }
 
-    /** One error for each unknown name, except for names at or under {@code alreadyRefused}. */
-    List<String> describe(List<ConfigurationPropertyName> alreadyRefused) {
+    /** One error for each unknown name that is {@code isChecked}, except for names at or under {@code alreadyRefused}. */
+    List<String> describe(
+            Predicate<ConfigurationPropertyName> isChecked, List<ConfigurationPropertyName> alreadyRefused) {
         List<ConfigurationPropertyName> skipped = new ArrayList<>(alreadyRefused);
         known.uncheckedGroups().forEach(group -> skipped.add(nameOf(group)));
         List<String> errors = new ArrayList<>();
@@ -56,7 +58,8 @@ final class UnknownSettings {
             boolean isEnvironment = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
             List<ConfigurationProperty> read = readFrom(source);
             properties(source)
-                    .filter(given -> isMeantForUs(given.getName(), isEnvironment)
+                    .filter(given -> isChecked.test(given.getName())
+                            && isMeantForUs(given.getName(), isEnvironment)
                             && read.stream().noneMatch(other -> isSame(given, other))
                             && !known.otherNames().contains(spelling(given))
                             && !isAdapterKey(given.getName())

@@ -22,7 +22,9 @@ public final class TaskWatch {
 
     private final LongSupplier nanoClock;
     private final Set<Run> runs = ConcurrentHashMap.newKeySet();
-    private final Map<String, Long> failingSince = new ConcurrentHashMap<>();
+    private final Map<String, Errors> errorsInARow = new ConcurrentHashMap<>();
+
+    private record Errors(long since, boolean isRepeated) {}
 
     // Not a record, because two runs of one task are different runs.
     private static final class Run {
@@ -48,22 +50,25 @@ public final class TaskWatch {
         runs.add(run);
         try {
             work.run();
-            failingSince.remove(task);
+            errorsInARow.remove(task);
         } catch (RuntimeException e) {
-            failingSince.remove(task);
+            errorsInARow.remove(task);
             throw e;
         } catch (Error e) {
-            failingSince.putIfAbsent(task, nanoClock.getAsLong());
+            errorsInARow.merge(
+                    task, new Errors(nanoClock.getAsLong(), false), (first, next) -> new Errors(first.since(), true));
             throw e;
         } finally {
             runs.remove(run);
         }
     }
 
-    /** The sorted names of the tasks that threw an {@link Error} over a minute ago, and have had no run without one since. */
+    /** The sorted names of the tasks that threw an {@link Error} over a minute ago, and again in every run since. A task that runs
+     * once an hour is not named for one Error. */
     public List<String> failing() {
-        return failingSince.entrySet().stream()
-                .filter(task -> isOver(task.getValue(), ERROR_LIMIT))
+        return errorsInARow.entrySet().stream()
+                .filter(task ->
+                        task.getValue().isRepeated() && isOver(task.getValue().since(), ERROR_LIMIT))
                 .map(Map.Entry::getKey)
                 .sorted()
                 .toList();

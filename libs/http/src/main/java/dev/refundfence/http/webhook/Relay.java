@@ -3,10 +3,12 @@ package dev.refundfence.http.webhook;
 import dev.refundfence.http.webhook.WebhookSender.Delivered;
 import dev.refundfence.http.webhook.WebhookSender.Failed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +36,15 @@ public record Relay(String receiver, Webhook webhook, EventSource events, Webhoo
     public boolean deliverPage() {
         try {
             List<DueEvent> page = events.takeDue(PAGE_SIZE, LEASE);
+            List<Future<?>> deliveries = new ArrayList<>();
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-                page.forEach(event -> threads.execute(() -> deliver(event)));
+                page.forEach(event -> deliveries.add(threads.submit(() -> deliver(event))));
+            }
+            for (Future<?> delivery : deliveries) {
+                // Whoever watches this task must see an Error of a delivery's own thread.
+                if (delivery.state() == Future.State.FAILED && delivery.exceptionNow() instanceof Error error) {
+                    throw error;
+                }
             }
             return !page.isEmpty();
         } catch (RuntimeException failure) {
