@@ -2,6 +2,7 @@ package dev.refundfence.activity;
 
 import dev.refundfence.workflow.ClientResults;
 import dev.refundfence.workflow.contract.AwaitWorkflow;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -31,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 @ServiceImpl(service = RefundService.class)
 public record RefundServiceImpl(
-        SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
+        SignedRequestHandler signedRequests,
+        PaymentActivityImpl payments,
+        StatusActivityImpl statuses,
+        OutcomesActivityImpl outcomePages) {
 
     @OperationImpl
     public OperationHandler<PaymentRequest, RegisterResult> register() {
@@ -47,6 +51,11 @@ public record RefundServiceImpl(
     @OperationImpl
     public OperationHandler<StatusRequest, String> status() {
         return syncRequiringSignature(StatusRequest::signature, statuses::verifyAndRenderSignedStatus);
+    }
+
+    @OperationImpl
+    public OperationHandler<OutcomesRequest, String> outcomes() {
+        return syncRequiringSignature(OutcomesRequest::signature, outcomePages::verifyAndRenderSignedPage);
     }
 
     @OperationImpl

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.contract.NexusRefundClient;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RequestSigner;
@@ -60,7 +61,9 @@ public class NexusAuthenticationTest {
     private final RefundServiceImpl service = new RefundServiceImpl(
             new SignedRequestHandler(allowingUnsigned, null, null),
             new PaymentActivityImpl(allowingUnsigned, null),
-            statuses);
+            statuses,
+            new OutcomesActivityImpl(
+                    allowingUnsigned, (caller, cursor) -> "{\"next_cursor\":\"" + caller + " after " + cursor + "\"}"));
 
     @AutoClose
     private final TestWorkflowEnvironment temporal = TestWorkflowEnvironment.newInstance(
@@ -78,6 +81,25 @@ public class NexusAuthenticationTest {
             try {
                 return "" + new NexusRefundClient("refunds", "shop", secret).await("r-1", Duration.ofHours(1));
             } catch (CredentialsRefusedException | TimeoutException e) {
+                return e.getClass().getSimpleName();
+            }
+        }
+    }
+
+    @WorkflowInterface
+    public interface FeedReader {
+        @WorkflowMethod
+        String run(String secret);
+    }
+
+    public static final class FeedReaderImpl implements FeedReader {
+        @Override
+        public String run(String secret) {
+            try {
+                return new NexusRefundClient("refunds", "shop", secret)
+                        .outcomes("1")
+                        .nextCursor();
+            } catch (CredentialsRefusedException e) {
                 return e.getClass().getSimpleName();
             }
         }
@@ -120,7 +142,8 @@ public class NexusAuthenticationTest {
     void startWorker() {
         temporal.createNexusEndpoint("refunds", "all");
         Worker worker = temporal.newWorker("all");
-        worker.registerWorkflowImplementationTypes(WaiterImpl.class, AttackerImpl.class, AwaitWorkflowImpl.class);
+        worker.registerWorkflowImplementationTypes(
+                WaiterImpl.class, FeedReaderImpl.class, AttackerImpl.class, AwaitWorkflowImpl.class);
         worker.registerActivitiesImplementations(statuses);
         worker.registerNexusServiceImplementation(service, new ForgeryImpl());
         temporal.start();
@@ -153,6 +176,13 @@ public class NexusAuthenticationTest {
     }
 
     @Test
+    void outcomes_are_read_only_with_the_callers_secret() {
+        assertThat(start("FeedReader", SECRET).getResult(String.class)).isEqualTo("shop after 1");
+        assertThat(start("FeedReader", "t".repeat(32)).getResult(String.class))
+                .isEqualTo("CredentialsRefusedException");
+    }
+
+    @Test
     void no_operation_takes_an_unsigned_request_even_where_the_namespace_may_send_them() {
         var status = new StatusRequest("shop", "r-1", "nonce", 1_000, null);
 
@@ -161,6 +191,7 @@ public class NexusAuthenticationTest {
         assertRefused(service.cancel(), RefundRequest.keyOnly("shop", "r-1"));
         assertRefused(service.status(), status);
         assertRefused(service.await(), status);
+        assertRefused(service.outcomes(), new OutcomesRequest("shop", null, "nonce", null));
     }
 
     private static <T> void assertRefused(OperationHandler<T, ?> operation, T request) {

@@ -62,7 +62,7 @@ public final class Blocked {
     private static boolean isSomebodyWaiting(DSLContext sql) {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
                 + " WHERE id <> CONNECTION_ID() AND (info LIKE '%for update%' OR info LIKE 'update %'"
-                + " OR info LIKE 'insert into %provider_controls%')";
+                + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%')";
         return sql.fetchSingle(waiting).get(0, Long.class) > 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.app.intake;
 
+import dev.refundfence.activity.OutcomesActivityImpl;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RefundServiceImpl;
@@ -7,9 +8,8 @@ import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.refund.ValidRefundRequest;
-import java.util.Map;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,14 +25,15 @@ class TemporalCallersConfiguration {
             if (found == null) {
                 return "";
             }
-            var shown = withReasonAndMetadata
-                    ? found
-                    : new RefundQueries.RefundWithExtras(
-                            found.refund(),
-                            new ValidRefundRequest.Extras(
-                                    null, Map.of(), found.extras().bulk()));
+            var shown = withReasonAndMetadata ? found : found.withoutText();
             return json.writeValueAsString(RefundResponse.of(shown, false));
         });
+    }
+
+    @Bean
+    OutcomesActivityImpl outcomesActivity(RequestVerifier verifier, OutcomeFeed feed, JsonMapper json) {
+        return new OutcomesActivityImpl(
+                verifier, (caller, cursor) -> json.writeValueAsString(OutcomesResponse.of(feed.after(caller, cursor))));
     }
 
     // A caller's name and an operation key have no character that a query would have to escape.
@@ -43,7 +44,10 @@ class TemporalCallersConfiguration {
 
     @Bean
     RefundServiceImpl refundService(
-            SignedRequestHandler signedRequests, PaymentActivityImpl payments, StatusActivityImpl statuses) {
-        return new RefundServiceImpl(signedRequests, payments, statuses);
+            SignedRequestHandler signedRequests,
+            PaymentActivityImpl payments,
+            StatusActivityImpl statuses,
+            OutcomesActivityImpl outcomes) {
+        return new RefundServiceImpl(signedRequests, payments, statuses, outcomes);
     }
 }

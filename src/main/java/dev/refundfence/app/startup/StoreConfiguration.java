@@ -35,6 +35,7 @@ import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.QueuePositions;
@@ -72,6 +73,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @Import({
     RefundQueries.class,
     RefundSearch.class,
+    OutcomeFeed.class,
     PaymentQueries.class,
     AuditLog.class,
     OperatorActions.class,

@@ -1,5 +1,6 @@
 package dev.refundfence.app.temporal;
 
+import dev.refundfence.activity.OutcomesActivityImpl;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
@@ -14,6 +15,7 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
+import dev.refundfence.workflow.OutcomesWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
 import dev.refundfence.workflow.RefundWorkflowImpl;
 import dev.refundfence.workflow.StatusWorkflowImpl;
@@ -154,6 +156,7 @@ class TemporalConfiguration {
             RefundActivities refunds,
             PaymentActivityImpl payments,
             StatusActivityImpl status,
+            OutcomesActivityImpl outcomes,
             RefundServiceImpl nexus) {
         return () -> {
             Worker worker = factory.tryGetWorker(TaskQueues.REFUNDS);
@@ -165,8 +168,9 @@ class TemporalConfiguration {
                     RefundWorkflowImpl.class,
                     PaymentWorkflowImpl.class,
                     StatusWorkflowImpl.class,
+                    OutcomesWorkflowImpl.class,
                     AwaitWorkflowImpl.class);
-            worker.registerActivitiesImplementations(refunds, payments, status);
+            worker.registerActivitiesImplementations(refunds, payments, status, outcomes);
             worker.registerNexusServiceImplementation(nexus);
         };
     }

@@ -50,6 +50,11 @@ class FakeRefundClientTest extends RefundClientSuite {
     }
 
     @Override
+    void ageEvents(String key) {
+        // The fake lists an outcome at once.
+    }
+
+    @Override
     void dispute() {
         fake.dispute(id);
     }

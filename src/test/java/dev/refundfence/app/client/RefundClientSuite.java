@@ -8,6 +8,7 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.client.RefundClient;
@@ -16,6 +17,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -56,6 +58,9 @@ abstract class RefundClientSuite {
     abstract void comeBack(String key);
 
     abstract void dispute();
+
+    /** Makes the refund's events old enough for the feed of outcomes. */
+    abstract void ageEvents(String key);
 
     /** Captures {@link #intent} at Stripe, or more of it; {@code total} includes what was captured before. */
     abstract void captureAtStripe(Money total);
@@ -106,6 +111,33 @@ abstract class RefundClientSuite {
         assertThat(List.of(refunds.request(first), refunds.request(rest)))
                 .containsOnly(new Acceptance.AlreadyAccepted());
         assertThat(paid()).containsExactlyInAnyOrder(3_000L, 7_000L);
+    }
+
+    @Test
+    void a_return_is_in_the_feed_of_outcomes() throws Exception {
+        OutcomePage start = refunds.outcomes(null);
+        refunds.request(new NewRefund(id, id, euros(30)));
+        refunds.await(id, PATIENCE);
+        comeBack(id);
+        ageEvents(id);
+
+        OutcomePage page = refunds.outcomes(start.nextCursor());
+        List<Refund> listed = new ArrayList<>(page.refunds());
+        while (page.hasMore()) {
+            page = refunds.outcomes(page.nextCursor());
+            listed.addAll(page.refunds());
+        }
+
+        assertThat(List.of(start.gap(), page.gap())).containsExactly(true, false);
+        assertThat(listed)
+                .filteredOn(refund -> refund.key().equals(id))
+                .map(Refund::state)
+                .containsOnly(State.RETURNED);
+        assertThat(refunds.outcomes(page.nextCursor()).refunds())
+                .map(Refund::key)
+                .doesNotContain(id);
+        assertThatThrownBy(() -> clientWithAWrongSecret().outcomes(null))
+                .isInstanceOf(CredentialsRefusedException.class);
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
+import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import java.net.URI;
 import java.time.Instant;
@@ -16,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Both transports pass the suite, against the running application with the ledger and a fake Stripe. */
 @EndToEndTest
@@ -114,6 +117,16 @@ class RefundClientsIT {
             shop.awaitEvent(key);
             shop.ledger().changeRefund(key, "return");
             shop.awaitState(key, "returned");
+        }
+
+        @Override
+        void ageEvents(String key) {
+            SchemaAccess schema = SharedStack.STACK.applicationSchema();
+            JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()))
+                    .sql("UPDATE outbox_events SET created_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE"
+                            + " WHERE job_id = (SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = ?)")
+                    .params(CALLER, key)
+                    .update();
         }
 
         @Override

@@ -40,7 +40,7 @@ class CallersDocumentTest {
                         .map(method -> method.toUpperCase(Locale.ROOT) + " " + path.getKey()))
                 .toList();
 
-        assertThat(documented).hasSize(19).containsExactlyInAnyOrderElementsOf(served());
+        assertThat(documented).hasSize(20).containsExactlyInAnyOrderElementsOf(served());
         assertThat(document.path("paths").findValues("responses"))
                 .allSatisfy(responses -> assertThat(responses.propertyNames()).contains("200", "4XX", "5XX"));
     }

@@ -23,6 +23,7 @@ import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
@@ -90,6 +91,7 @@ final class IntakeFixture implements AutoCloseable {
         CallersDocument.class,
         PaymentsController.class,
         RefundsController.class,
+        OutcomesController.class,
         BatchesController.class,
         BatchApi.class,
         BatchFileService.class,
@@ -118,6 +120,7 @@ final class IntakeFixture implements AutoCloseable {
         Payments payments = new Payments(transactions);
         put(beans, RefundQueries.class, () -> refunds);
         put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
+        put(beans, OutcomeFeed.class, () -> new OutcomeFeed(transactions));
         put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         put(beans, Payments.class, () -> payments);
         var providers = new Providers(Map.of("ledger", ledger()));

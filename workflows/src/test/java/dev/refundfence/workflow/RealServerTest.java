@@ -3,11 +3,14 @@ package dev.refundfence.workflow;
 import static dev.refundfence.workflow.ActivityResults.due;
 import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
@@ -56,6 +59,21 @@ class RealServerTest {
 
         assertThat(run.getResult(String.class)).isNotEmpty();
         Histories.recordIfAsked("status.json", history(run));
+    }
+
+    @Test
+    void outcomes_are_read() throws IOException {
+        WorkflowStub run = start("OutcomesWorkflow", new OutcomesRequest("shop", null, "nonce", "signature"));
+
+        assertThat(run.getResult(String.class)).contains("next_cursor");
+        Histories.recordIfAsked("outcomes.json", history(run));
+    }
+
+    @Test
+    void outcomes_that_were_signed_for_another_request_are_not_believed() {
+        var client = new TemporalRefundClient(fixture.client, "shop", ScriptedWorkers.SECRET);
+
+        assertThatThrownBy(() -> client.outcomes(null)).hasMessageContaining("not written by the refund service");
     }
 
     @Test

@@ -26,7 +26,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ScriptedWorkers {
     static final Map<String, Script> SCRIPTS = new ConcurrentHashMap<>();
     static final List<Class<?>> WORKFLOWS = List.of(
-            RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class, AwaitWorkflowImpl.class);
+            RefundWorkflowImpl.class,
+            PaymentWorkflowImpl.class,
+            StatusWorkflowImpl.class,
+            OutcomesWorkflowImpl.class,
+            AwaitWorkflowImpl.class);
     static final String SECRET = "s".repeat(32);
     static final RequestSigner SIGNER = new RequestSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
@@ -51,6 +55,7 @@ final class ScriptedWorkers {
             case "accept" ->
                 script().answerAccept(arguments.get(0, RefundRequest.class), arguments.get(1, Boolean.class));
             case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
+            case "outcomes" -> SIGNER.signAnswer("{\"items\":[],\"next_cursor\":\"0.1-0\"}", "of another request");
             case "replaceCancelledRun" -> {
                 RefundStarts.replaceCancelledRun(
                         context.getWorkflowClient(),

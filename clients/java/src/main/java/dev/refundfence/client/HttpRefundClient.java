@@ -10,9 +10,11 @@ import dev.refundfence.signature.SigningSecret;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -140,6 +142,20 @@ public final class HttpRefundClient implements RefundClient {
             return Optional.of(Refund.fromJson(reply.body()));
         } catch (IllegalArgumentException unreadable) {
             throw new NoAnswerException("the refund is unreadable: " + unreadable.getMessage(), unreadable);
+        }
+    }
+
+    @Override
+    public OutcomePage outcomes(@Nullable String cursor) {
+        String query = cursor == null ? "" : "?cursor=" + URLEncoder.encode(cursor, StandardCharsets.UTF_8);
+        Reply reply = call("GET", "/v1/outcomes" + query, null, new byte[0]);
+        if (reply.status() != 200) {
+            throw reply.toNoAnswerException();
+        }
+        try {
+            return OutcomePage.fromJson(reply.body());
+        } catch (IllegalArgumentException unreadable) {
+            throw new NoAnswerException("the outcomes are unreadable: " + unreadable.getMessage(), unreadable);
         }
     }
 

@@ -74,7 +74,10 @@ public record Refund(
      * @throws IllegalArgumentException if the JSON does not describe a refund
      */
     public static Refund fromJson(String json) {
-        JsonFields fields = JsonFields.parse(json);
+        return fromFields(JsonFields.parse(json));
+    }
+
+    static Refund fromFields(JsonFields fields) {
         String currency = fields.text("currency");
         String failureCode = fields.optionalText("failure_code");
         State state = State.fromName(fields.text("state"));

@@ -5,6 +5,7 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Requests the refunds of one caller (docs/how-to/java-client.md).
@@ -30,6 +31,14 @@ public interface RefundClient {
 
     /** The refund as the service's database has it now; empty if this caller has none with that key. */
     Optional<Refund> status(String key);
+
+    /**
+     * The caller's refunds that have ended, or got another outcome, since {@code cursor}. An outcome is listed from a minute after it has
+     * happened (docs/how-to/events.md).
+     *
+     * @param cursor the {@link OutcomePage#nextCursor} of the page before; null to begin at the present, with a {@link OutcomePage#gap}
+     */
+    OutcomePage outcomes(@Nullable String cursor);
 
     /** Cancels a refund that was never sent to its provider, or that waits after a refusal for a dispute, a capture or a low balance. */
     Cancellation cancel(String key);

@@ -51,7 +51,13 @@ public record RefundQueries(Transactions transactions) {
             .limit(DSL.inline(1)));
 
     /** A refund with its caller's reason and metadata, which may hold personal data. */
-    public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {}
+    public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {
+
+        /** Without the reason and the metadata. */
+        public RefundWithExtras withoutText() {
+            return new RefundWithExtras(refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()));
+        }
+    }
 
     /** Null if this caller has no refund with that key. */
     public @Nullable RefundWithExtras find(RefundKey key) {

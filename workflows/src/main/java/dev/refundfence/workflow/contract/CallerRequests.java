@@ -6,6 +6,7 @@ import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Caller;
@@ -13,6 +14,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -108,9 +111,33 @@ final class CallerRequests {
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
     }
 
+    OutcomesRequest outcomesRequest(@Nullable String cursor, String nonce) {
+        var unsigned = new OutcomesRequest(caller.value(), cursor, nonce, null);
+        return new OutcomesRequest(caller.value(), cursor, nonce, signer.signOutcomes(unsigned));
+    }
+
+    /** Parses the answer to a request for outcomes. {@code isAuthentic} checks the answer's signature. */
+    OutcomePage parseOutcomes(@Nullable String answer, Predicate<String> isAuthentic) {
+        if (answer == null) {
+            throw new CredentialsRefusedException(caller.value(), "signature_invalid");
+        }
+        if (!isAuthentic.test(answer)) {
+            throw new NoAnswerException("the outcomes were not written by the refund service", null);
+        }
+        return OutcomePage.fromJson(RequestSigner.jsonOfSignedAnswer(answer));
+    }
+
     boolean hasValidSignature(String signedAnswer, StatusRequest request) {
+        return isSignedFor(signedAnswer, request.signature());
+    }
+
+    boolean hasValidSignature(String signedAnswer, OutcomesRequest request) {
+        return isSignedFor(signedAnswer, request.signature());
+    }
+
+    private boolean isSignedFor(String signedAnswer, @Nullable String requestSignature) {
         String expected =
-                signer.signAnswer(RequestSigner.jsonOfSignedAnswer(signedAnswer), String.valueOf(request.signature()));
+                signer.signAnswer(RequestSigner.jsonOfSignedAnswer(signedAnswer), String.valueOf(requestSignature));
         return MessageDigest.isEqual(
                 expected.getBytes(StandardCharsets.UTF_8), signedAnswer.getBytes(StandardCharsets.UTF_8));
     }

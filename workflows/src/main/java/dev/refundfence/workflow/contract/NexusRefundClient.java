@@ -5,10 +5,12 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.failure.CanceledFailure;
@@ -87,6 +89,16 @@ public final class NexusRefundClient implements RefundClient {
     public Optional<Refund> status(String key) {
         StatusRequest request = newStatusRequest(key, 0);
         return readVerifiedStatus(request, () -> service.status(request));
+    }
+
+    @Override
+    public OutcomePage outcomes(@Nullable String cursor) {
+        OutcomesRequest request =
+                requests.outcomesRequest(cursor, Workflow.randomUUID().toString());
+        Supplier<@Nullable String> operation = () -> service.outcomes(request);
+        return requests.parseOutcomes(
+                callService(operation),
+                answer -> Workflow.sideEffect(Boolean.class, () -> requests.hasValidSignature(answer, request)));
     }
 
     @Override

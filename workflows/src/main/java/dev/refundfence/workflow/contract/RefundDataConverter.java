@@ -59,7 +59,11 @@ public final class RefundDataConverter {
             try {
                 return super.fromData(content, valueClass, valueType);
             } catch (DataConverterException malformed) {
-                if (!List.of(RefundRequest.class, PaymentRequest.class, StatusWorkflow.StatusRequest.class)
+                if (!List.of(
+                                RefundRequest.class,
+                                PaymentRequest.class,
+                                StatusWorkflow.StatusRequest.class,
+                                OutcomesWorkflow.OutcomesRequest.class)
                         .contains(valueClass)) {
                     throw malformed;
                 }

@@ -80,6 +80,18 @@ final class RefundRuns {
         return runWorkflow(client.newWorkflowStub(StatusWorkflow.class, options), request, String.class);
     }
 
+    /** Returns the signed page, or null if the signature was refused. */
+    @Nullable
+    String outcomes(OutcomesWorkflow.OutcomesRequest request) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setTaskQueue(TaskQueues.REFUNDS)
+                .setWorkflowId("outcomes/" + request.caller() + "/" + request.nonce())
+                .setWorkflowExecutionTimeout(timeout.plusSeconds(1))
+                .setStaticSummary("OUTCOMES of " + request.caller())
+                .build();
+        return runWorkflow(client.newWorkflowStub(OutcomesWorkflow.class, options), request, String.class);
+    }
+
     /** Waits until the refund's run has ended, or for {@code atMost}. Starts a run if none is open. */
     void startIfMissingAndAwaitEnd(RefundKey key, Duration atMost) {
 

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
@@ -27,6 +28,11 @@ public interface RefundService {
     @Operation
     @Nullable
     String status(StatusRequest request);
+
+    /** Returns a signed page of outcomes: see {@link OutcomesWorkflow}. */
+    @Operation
+    @Nullable
+    String outcomes(OutcomesRequest request);
 
     /** Cancels a refund. The request has only its key and a signature: see {@link RefundRequest#keyOnly}. */
     @Operation

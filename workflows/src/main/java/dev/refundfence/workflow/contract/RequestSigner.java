@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.signature.SigningSecret;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -69,12 +70,17 @@ public final class RequestSigner {
         return sign("status", jsonWithoutSignature(request));
     }
 
-    /** The signed answer to the status request with that signature: a MAC, a colon, and the refund's JSON. */
+    /** Signs a request for a page of outcomes. */
+    public String signOutcomes(OutcomesRequest request) {
+        return sign("outcomes", jsonWithoutSignature(request));
+    }
+
+    /** The signed answer to the request with that signature: a MAC, a colon, and the JSON of a refund or of a page of outcomes. */
     public String signAnswer(String document, String signature) {
         return sign("summary", signature, document) + ":" + document;
     }
 
-    /** The refund's JSON in the result of {@link #signAnswer}. The MAC is not verified. */
+    /** The JSON in the result of {@link #signAnswer}. The MAC is not verified. */
     public static String jsonOfSignedAnswer(String signedAnswer) {
         return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
     }

@@ -5,10 +5,12 @@ import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.client.WorkflowClient;
@@ -22,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link RefundClient} through Temporal: a request starts the refund's workflow. It retries while Temporal is unavailable or busy, and
@@ -85,6 +88,13 @@ public final class TemporalRefundClient implements RefundClient {
         StatusRequest request = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
         return requests.parseStatus(
                 runs.status(request, requests.key(key)), answer -> requests.decrypt(answer, request));
+    }
+
+    @Override
+    public OutcomePage outcomes(@Nullable String cursor) {
+        OutcomesRequest request =
+                requests.outcomesRequest(cursor, UUID.randomUUID().toString());
+        return requests.parseOutcomes(runs.outcomes(request), answer -> requests.hasValidSignature(answer, request));
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */

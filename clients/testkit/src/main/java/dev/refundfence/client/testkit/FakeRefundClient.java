@@ -6,6 +6,7 @@ import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.client.RefundClient;
@@ -13,6 +14,7 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,8 @@ public final class FakeRefundClient implements RefundClient {
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
     private final Map<String, Outcome> plannedOutcomes = new HashMap<>();
+    private final List<String> keysInOrderOfOutcome = new ArrayList<>();
+    private final String cursorPrefix = UUID.randomUUID() + ".";
     private boolean sendsPaused;
     private boolean serviceDown;
     private boolean providerDown;
@@ -176,6 +181,23 @@ public final class FakeRefundClient implements RefundClient {
     public Optional<Refund> status(String key) {
         String valid = new OperationKey(key).value();
         return callWithInjectedFaults(() -> Optional.ofNullable(refunds.get(valid)));
+    }
+
+    /** Lists an outcome at once, where the real service waits a minute. The cursor of another fake gives a gap. */
+    @Override
+    public OutcomePage outcomes(@Nullable String cursor) {
+        return callWithInjectedFaults(() -> {
+            int end = keysInOrderOfOutcome.size();
+            if (cursor == null || !cursor.startsWith(cursorPrefix)) {
+                return new OutcomePage(List.of(), cursorPrefix + end, false, true);
+            }
+            List<Refund> ended = keysInOrderOfOutcome.stream()
+                    .skip(Long.parseLong(cursor.substring(cursorPrefix.length())))
+                    .distinct()
+                    .map(key -> Objects.requireNonNull(refunds.get(key)))
+                    .toList();
+            return new OutcomePage(ended, cursorPrefix + end, false, false);
+        });
     }
 
     @Override
@@ -421,6 +443,9 @@ public final class FakeRefundClient implements RefundClient {
 
     private void setOutcome(Refund refund, Outcome outcome) {
         boolean paid = outcome.state() == State.SUCCEEDED;
+        if (outcome.state().isClosed()) {
+            keysInOrderOfOutcome.add(refund.key());
+        }
         refunds.put(
                 refund.key(),
                 new Refund(

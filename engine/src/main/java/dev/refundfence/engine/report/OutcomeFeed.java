@@ -1,0 +1,111 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.Transactions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a caller which of its refunds have ended, or have got another outcome, since it last asked. So one request replaces a poll of each
+ * refund. The feed walks the stored events by their time, whether they were delivered or not. Thread-safe.
+ *
+ * <p>The feed never skips an outcome in silence. Where it cannot vouch for the time since a cursor, it reports a gap.
+ */
+public record OutcomeFeed(Transactions transactions) {
+
+    /** How many events, of all callers together, one page examines. */
+    static final int EVENTS_PER_PAGE = 500;
+
+    /** An event's time is read earlier in the transaction that inserts the event. So the newest events are left for a later page. */
+    private static final Duration LAG = Duration.ofMinutes(1);
+
+    /** A day less than events are kept. */
+    private static final Duration OLDEST_CURSOR = Duration.ofDays(29);
+
+    /**
+     * One page of the feed.
+     *
+     * @param refunds as they are now
+     * @param hasMore whether the next page can be read at once
+     * @param gap whether outcomes before {@code nextCursor} may be missing
+     */
+    public record Page(List<RefundQueries.RefundWithExtras> refunds, String nextCursor, boolean hasMore, boolean gap) {}
+
+    /**
+     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if an operator has since
+     * adopted a database that may have lost commits.
+     */
+    public Page after(Caller caller, @Nullable String cursor) {
+        return transactions.read(sql -> {
+            Instant now = DatabaseClock.read(sql);
+            String epoch = sql.select(DATABASE_IDENTITY.EPOCH)
+                            .from(DATABASE_IDENTITY)
+                            .fetchOptional(DATABASE_IDENTITY.EPOCH)
+                            .orElse(0L)
+                    + ".";
+            var end = new PageCursor(now.minus(LAG), 0);
+            PageCursor start = parse(cursor, epoch);
+            if (start == null
+                    || start.sortTime().isBefore(now.minus(OLDEST_CURSOR))
+                    || start.sortTime().isAfter(now)) {
+                return new Page(List.of(), epoch + end.text(), false, true);
+            }
+            List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
+            boolean hasMore = events.size() == EVENTS_PER_PAGE;
+            PageCursor next = hasMore ? events.getLast() : end;
+            return new Page(endedBy(sql, caller, events), epoch + next.text(), hasMore, false);
+        });
+    }
+
+    /** Null unless the cursor is one of this epoch. */
+    private static @Nullable PageCursor parse(@Nullable String cursor, String epoch) {
+        try {
+            return cursor != null && cursor.startsWith(epoch)
+                    ? PageCursor.parse(cursor.substring(epoch.length()))
+                    : null;
+        } catch (IllegalArgumentException malformed) {
+            return null;
+        }
+    }
+
+    /**
+     * The shared lock waits for events that are inserted and not yet committed. Example: the commit of a return at 14:00 waits five minutes
+     * for a replica. Without the lock, the cursor would pass 14:00 meanwhile. Only the index is locked, so deliveries are not held up.
+     */
+    private static List<PageCursor> eventsBetween(DSLContext sql, PageCursor start, Instant end) {
+        var events = sql.select(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
+                .from(OUTBOX_EVENTS.forceIndex("ix_outbox_events_oldest"))
+                .where(PageCursor.newerThan(start, OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID))
+                .and(OUTBOX_EVENTS.CREATED_AT.lt(end))
+                .orderBy(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
+                .limit(EVENTS_PER_PAGE);
+        // MariaDB does not support jOOQ's FOR SHARE.
+        return sql.resultQuery("{0} LOCK IN SHARE MODE", events)
+                .coerce(OUTBOX_EVENTS.CREATED_AT, OUTBOX_EVENTS.ID)
+                .fetch(Records.mapping(PageCursor::new));
+    }
+
+    private static List<RefundQueries.RefundWithExtras> endedBy(
+            DSLContext sql, Caller caller, List<PageCursor> events) {
+        List<Long> jobIds = sql.select(OUTBOX_EVENTS.JOB_ID)
+                .from(OUTBOX_EVENTS.forceIndex("PRIMARY"))
+                .where(OUTBOX_EVENTS.ID.in(events.stream().map(PageCursor::id).toList()))
+                .and(OUTBOX_EVENTS.TYPE.notIn("refund.accepted", "refund.manual_review"))
+                .fetch(OUTBOX_EVENTS.JOB_ID);
+        return RefundQueries.selectRefund(sql)
+                .from(REFUND_JOBS.forceIndex("PRIMARY"))
+                .where(REFUND_JOBS.ID.in(jobIds), REFUND_JOBS.CALLER.eq(caller.value()))
+                .orderBy(REFUND_JOBS.ID)
+                .fetch(RefundQueries::toRefundWithExtras);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jooq.DSLContext;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The feed lists every outcome, or says that it cannot. */
+@Tag("service")
+class OutcomeFeedTest {
+    private static StoreFixture store;
+
+    private final OutcomeFeed feed = new OutcomeFeed(store.transactions);
+
+    @BeforeAll
+    static void open() {
+        store = StoreFixture.shared();
+    }
+
+    @AfterAll
+    static void close() {
+        store.close();
+    }
+
+    @BeforeEach
+    void deleteEvents() {
+        store.rows.execute("DELETE FROM outbox_events");
+    }
+
+    @Test
+    void a_caller_is_told_once_of_its_own_refunds_that_have_ended() {
+        long paid = store.closedAsSucceeded().jobId();
+        long failed = store.closedAsFailed().jobId();
+        store.accepted();
+        store.rows.execute("UPDATE outbox_events SET created_at = created_at - INTERVAL 1 HOUR");
+
+        OutcomeFeed.Page page = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1));
+
+        assertThat(keys(page)).containsExactly(key(paid), key(failed));
+        assertThat(List.of(page.gap(), page.hasMore())).containsOnly(false);
+        assertThat(keys(feed.after(StoreFixture.SHOP, page.nextCursor()))).isEmpty();
+        assertThat(keys(feed.after(new Caller("other"), cursorOfDaysAgo(1)))).isEmpty();
+    }
+
+    @Test
+    void the_cursor_stays_a_minute_behind_because_a_transaction_may_still_insert_an_earlier_event() {
+        String cursor = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1)).nextCursor();
+
+        assertThat(PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1)).sortTime())
+                .isBeforeOrEqualTo(now().minusSeconds(60));
+    }
+
+    @Test
+    void a_full_page_ends_between_events_of_the_same_time() {
+        long first = store.accepted();
+        long last = store.accepted();
+        Instant at = now().minus(Duration.ofHours(1));
+        store.transactions.write(sql -> {
+            for (int i = 0; i < OutcomeFeed.EVENTS_PER_PAGE; i++) {
+                insertReturn(sql, first, at);
+            }
+            return insertReturn(sql, last, at);
+        });
+
+        OutcomeFeed.Page page = feed.after(StoreFixture.SHOP, cursorOfDaysAgo(1));
+
+        assertThat(keys(page)).containsExactly(key(first));
+        assertThat(page.hasMore()).isTrue();
+        assertThat(keys(feed.after(StoreFixture.SHOP, page.nextCursor()))).containsExactly(key(last));
+    }
+
+    @Test
+    void the_cursor_does_not_pass_an_event_whose_commit_is_stalled() {
+        long job = store.accepted();
+        Instant at = now().minus(Duration.ofMinutes(5));
+        String cursor = cursorOfDaysAgo(1);
+        try (Paused<Integer> stalled = Paused.at(
+                PausePoint.BEFORE_COMMIT, () -> store.transactions.write(sql -> insertReturn(sql, job, at)))) {
+            var page = CompletableFuture.supplyAsync(
+                    () -> feed.after(StoreFixture.SHOP, cursor), Thread::startVirtualThread);
+            Blocked.untilWaiting(store, page);
+            stalled.goOn();
+
+            assertThat(keys(page.join())).containsExactly(key(job));
+        }
+    }
+
+    @Test
+    void a_cursor_that_the_feed_cannot_continue_gives_a_gap_and_one_that_it_can() {
+        String beforeAdoption = (epoch() - 1) + "." + new PageCursor(now().minusSeconds(600), 0).text();
+
+        assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1), beforeAdoption})
+                .allSatisfy(cursor -> {
+                    OutcomeFeed.Page page = feed.after(StoreFixture.SHOP, cursor);
+                    assertThat(page.gap()).isTrue();
+                    assertThat(feed.after(StoreFixture.SHOP, page.nextCursor()).gap())
+                            .isFalse();
+                });
+    }
+
+    private static int insertReturn(DSLContext sql, long jobId, Instant at) {
+        return sql.insertInto(OUTBOX_EVENTS)
+                .set(OUTBOX_EVENTS.EVENT_ID, UUID.randomUUID().toString())
+                .set(OUTBOX_EVENTS.CALLER, StoreFixture.SHOP.value())
+                .set(OUTBOX_EVENTS.JOB_ID, jobId)
+                .set(OUTBOX_EVENTS.TYPE, "refund.returned")
+                .set(OUTBOX_EVENTS.PAYLOAD, "{}")
+                .set(OUTBOX_EVENTS.CREATED_AT, at)
+                .execute();
+    }
+
+    private static String cursorOfDaysAgo(int days) {
+        return epoch() + "." + new PageCursor(now().minus(Duration.ofDays(days)), 0).text();
+    }
+
+    private static long epoch() {
+        return store.transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)
+                .map(identity -> identity.getEpoch())
+                .orElse(0L));
+    }
+
+    private static Instant now() {
+        return store.transactions.read(DatabaseClock::read);
+    }
+
+    private static String key(long jobId) {
+        return store.rows.key(jobId).operationKey().value();
+    }
+
+    private static List<String> keys(OutcomeFeed.Page page) {
+        return page.refunds().stream()
+                .map(found -> found.refund().operationKey())
+                .toList();
+    }
+}

@@ -1,0 +1,36 @@
+package dev.refundfence.app.intake;
+
+import static dev.refundfence.http.SignedPaths.CALLER;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.engine.report.OutcomeFeed;
+import io.swagger.v3.oas.annotations.Operation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The feed of outcomes, for a caller that follows many refunds. */
+@RestController
+class OutcomesController {
+
+    private final OutcomeFeed feed;
+
+    OutcomesController(OutcomeFeed feed) {
+        this.feed = feed;
+    }
+
+    /**
+     * Lists the refunds that have ended, or got another outcome, since the cursor. An outcome is listed from a minute after it has happened.
+     *
+     * @param cursor The {@code next_cursor} of the page before. Without one that can be continued, the reply has {@code gap} set and a
+     *     cursor of the present.
+     */
+    @GetMapping("/v1/outcomes")
+    @Operation(operationId = "listOutcomes", summary = "List refunds that have a new outcome")
+    OutcomesResponse list(
+            @RequestAttribute(CALLER) String caller, @RequestParam(required = false) @Nullable String cursor) {
+        return OutcomesResponse.of(feed.after(new Caller(caller), cursor));
+    }
+}
