@@ -60,6 +60,8 @@
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+        <!-- A shop in front of the packaged application. In the application's own module, the starter would configure itself in every test. -->
+        <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><scope>test</scope></dependency>
       </dependencies>
       <build>
         <plugins>

@@ -4,6 +4,7 @@ import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.CredentialsRefusedException;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
@@ -11,6 +12,7 @@ import dev.refundfence.spring.Outbox.Claim;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,70 +23,43 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /**
  * Processes one row of the outbox table: sends its payment registration or refund request to Refund Fence (the refund service), reads the
- * refund's state, and passes a new outcome to the application's {@link RefundListener}s. No database lock is held during a call.
- * Thread-safe.
+ * refund's state, and passes a new outcome to the application's {@link RefundListener}s. For the feed's row, it finds the refunds
+ * that have a new outcome. No database lock is held during a call. Thread-safe.
  */
 final class Delivery {
 
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
+    private static final Duration FEED_INTERVAL = Duration.ofMinutes(1);
 
     private final Outbox outbox;
     private final RefundClient client;
     private final TransactionOperations listenerTransactions;
     private final Consumer<Refund> listeners;
-    private final Duration pollClosedRefundsFor;
-    private volatile @Nullable String credentialsError;
+    private final Duration watchClosedRefundsFor;
 
-    /** {@code pollClosedRefundsFor} is the age up to which a closed refund is still polled for a change of its outcome. */
+    /** {@code watchClosedRefundsFor} is the age at which a closed refund's status is read a last time. */
     Delivery(
             Outbox outbox,
             RefundClient client,
             TransactionOperations listenerTransactions,
             Consumer<Refund> listeners,
-            Duration pollClosedRefundsFor) {
+            Duration watchClosedRefundsFor) {
         this.outbox = outbox;
         this.client = client;
         this.listenerTransactions = listenerTransactions;
         this.listeners = listeners;
-        this.pollClosedRefundsFor = pollClosedRefundsFor;
-    }
-
-    /** The message with which Refund Fence last refused our signature; null if it never has, or a later call has succeeded. */
-    @Nullable
-    String credentialsError() {
-        return credentialsError;
-    }
-
-    /**
-     * Asks Refund Fence for a made-up refund, so that a wrong secret shows at start-up and not at the first refund. Returns whether our
-     * signature was accepted.
-     */
-    boolean checkCredentials() {
-        try {
-            var unused = readStatus("refund-fence-credentials-check");
-            return true;
-        } catch (CredentialsRefusedException refused) {
-            credentialsError = refused.getMessage();
-            LOG.error("No refund can be requested: {}", refused.getMessage());
-        } catch (NoAnswerException noAnswer) {
-            LOG.warn("The refund service cannot be reached: {}", noAnswer.reason());
-        }
-        return false;
+        this.watchClosedRefundsFor = watchClosedRefundsFor;
     }
 
     void processRow(Claim claim) {
         try {
-            if (claim.kind().equals(Outbox.KIND_PAYMENT)) {
-                sendRegistration(claim);
-            } else {
-                sendOrPollRefund(claim, OutboxJson.parseRefund(claim.body()));
+            switch (claim.kind()) {
+                case Outbox.KIND_PAYMENT -> sendRegistration(claim);
+                case Outbox.KIND_FEED -> readFeed(claim);
+                default -> sendOrPollRefund(claim, OutboxJson.parseRefund(claim.body()));
             }
         } catch (CredentialsRefusedException refused) {
-            if (credentialsError == null) {
-                LOG.error("No refund can be requested: {}", refused.getMessage());
-            }
-            credentialsError = refused.getMessage();
-            handleNoAnswer(claim, "the signature is refused");
+            handleNoAnswer(claim, String.valueOf(refused.getMessage()));
         } catch (NoAnswerException noAnswer) {
             handleNoAnswer(claim, noAnswer.reason());
         } catch (RuntimeException | Error e) {
@@ -95,9 +70,21 @@ final class Delivery {
         }
     }
 
+    /** The cursor is stored last, so a crash repeats the page. This read also shows a wrong secret or clock before the first refund. */
+    private void readFeed(Claim claim) {
+        OutcomePage page = client.outcomes(claim.body().isEmpty() ? null : claim.body());
+        if (page.gap()) {
+            outbox.makeWatchedRefundsDue();
+        }
+        for (Refund refund : page.refunds()) {
+            // A state that this version does not know has no text.
+            outbox.makeDueUnlessNotified(refund.key(), Objects.requireNonNullElse(outcomeText(refund), ""));
+        }
+        outbox.advanceFeed(claim, page.nextCursor(), page.hasMore() ? Duration.ZERO : FEED_INTERVAL);
+    }
+
     private void sendRegistration(Claim claim) {
         Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
-        credentialsError = null;
         if (answer instanceof Registration.Refused refused) {
             markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
         } else {
@@ -106,7 +93,7 @@ final class Delivery {
     }
 
     private void sendOrPollRefund(Claim claim, NewRefund request) {
-        Optional<Refund> stored = claim.delivered() ? readStatus(request.key()) : Optional.empty();
+        Optional<Refund> stored = claim.delivered() ? client.status(request.key()) : Optional.empty();
         if (stored.isPresent()) {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (!claim.delivered()) {
@@ -132,7 +119,7 @@ final class Delivery {
     // customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer = client.request(request);
-        Optional<Refund> stored = readStatus(request.key());
+        Optional<Refund> stored = client.status(request.key());
         if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
@@ -177,15 +164,9 @@ final class Delivery {
                         && stored.request().amount().equals(request.amount()));
     }
 
-    private Optional<Refund> readStatus(String key) {
-        Optional<Refund> refund = client.status(key);
-        credentialsError = null;
-        return refund;
-    }
-
     private void markDeliveredAndNotifyIfNewOutcome(Claim claim, Refund refund) {
         String outcome = outcomeText(refund);
-        Duration next = delayUntilNextRead(claim, outcome != null);
+        Duration next = delayUntilNextRead(claim, refund);
         if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
             return;
@@ -206,14 +187,18 @@ final class Delivery {
         return refund.state() + (refund.paidAmount() == null ? "" : " " + refund.paidAmount());
     }
 
-    /** The polling interval, which grows with the refund's age. Null once a closed refund is too old to be polled. */
-    private @Nullable Duration delayUntilNextRead(Claim claim, boolean closed) {
-        if (!closed) {
-            return clamp(Duration.ofMillis(250), claim.age().dividedBy(4), Duration.ofMinutes(5));
+    /**
+     * When to read the refund's own status again; null if never. The feed reports every outcome, but up to two minutes late. So a new single
+     * refund is also read after about 0.5, 2, 8, 32 and 128 seconds, because a customer may be waiting. The later reads are a safety net: of
+     * an open refund after 1, 4, 16 and 64 days, and of a closed one when its watch ends.
+     */
+    private @Nullable Duration delayUntilNextRead(Claim claim, Refund refund) {
+        Duration age = claim.age();
+        if (refund.state().isClosed()) {
+            return age.compareTo(watchClosedRefundsFor) >= 0 ? null : watchClosedRefundsFor.minus(age);
         }
-        return claim.age().compareTo(pollClosedRefundsFor) >= 0
-                ? null
-                : clamp(Duration.ofSeconds(30), claim.age(), Duration.ofDays(1));
+        boolean isAwaited = !refund.request().bulk() && age.compareTo(FEED_INTERVAL) < 0;
+        return clamp(isAwaited ? Duration.ofMillis(500) : Duration.ofDays(1), age.multipliedBy(3), Duration.ofDays(64));
     }
 
     /**

@@ -9,26 +9,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
- * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. Times come from
- * the application's clock, and affect only the scheduling of work. Thread-safe.
+ * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. One further row
+ * holds the cursor in Refund Fence's feed of outcomes, so that one instance at a time reads the feed. Times come from the application's
+ * clock, and affect only the scheduling of work. Thread-safe.
  */
 final class Outbox {
 
     static final String KIND_PAYMENT = "payment";
     static final String KIND_REFUND = "refund";
+    static final String KIND_FEED = "feed";
 
+    private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final int MAX_PROBLEM_LENGTH = 500;
     private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
 
@@ -37,9 +43,14 @@ final class Outbox {
     // refund too, because the payment's id may then name another payment.
     private static final String SELECT_NEXT_DUE_ROW = """
             SELECT kind, name, payment_id, body, traceparent, delivered, last_notified_outcome, attempt, waiting_since, created_at FROM refund_outbox o
-            WHERE due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
+            WHERE urgent = ? AND due_at <= ? AND (kind = 'payment' OR delivered OR NOT EXISTS (SELECT 1 FROM refund_outbox p
                 WHERE p.kind = 'payment' AND p.payment_id = o.payment_id AND NOT p.delivered))
             ORDER BY due_at LIMIT 1 FOR UPDATE SKIP LOCKED""";
+
+    private static final String SELECT_REGISTRATIONS_THAT_HOLD_URGENT_REFUNDS = """
+            SELECT DISTINCT p.name FROM refund_outbox o JOIN refund_outbox p ON p.kind = 'payment' AND p.payment_id = o.payment_id
+            WHERE o.urgent = TRUE AND o.due_at <= ? AND o.kind = 'refund' AND NOT o.delivered AND NOT p.delivered AND NOT p.urgent
+            ORDER BY p.name""";
 
     private final DataSource database;
     private final JdbcTemplate jdbc;
@@ -53,6 +64,7 @@ final class Outbox {
      * A row that a relay thread has claimed, and may work on until the lease ends.
      *
      * @param name a refund's key, or a hash of a payment's body
+     * @param body the request as JSON; for the feed its cursor, which is empty at first
      * @param traceParent the trace in which the row was added; null if there was none
      * @param attempt the fencing token: an update applies only while the row still has this value
      * @param waitingFor how long the row has been undelivered or failing; zero if it is neither
@@ -93,24 +105,46 @@ final class Outbox {
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /** Creates a missing table if {@code mayCreate}, and otherwise throws for it. Then records which table the relay works on. */
-    void ensureAndLocateTable(boolean mayCreate) {
-        var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
-        try {
-            inRelayTransaction(() -> jdbc.queryForList("SELECT name FROM refund_outbox WHERE FALSE"));
-        } catch (BadSqlGrammarException missing) {
-            if (!mayCreate) {
-                throw new IllegalStateException(
-                        "the table refund_outbox is missing: create it with " + script.getPath()
-                                + " from the starter's jar, or set refund-fence.outbox.create-table=true",
-                        missing);
-            }
-            relayTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
-        }
+    /**
+     * Creates a missing table or upgrades an old one if {@code mayChange}, and otherwise throws for either. Then records which table the
+     * relay works on.
+     */
+    void ensureAndLocateTable(boolean mayChange) {
+        ensureColumn("name", dialect.createTableScript, mayChange, "is missing: create");
+        ensureColumn("urgent", "outbox-from-0.1.sql", mayChange, "is that of version 0.1: upgrade");
         // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
         // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
+    }
+
+    private void ensureColumn(String column, String scriptName, boolean mayChange, String advice) {
+        if (hasColumn(column)) {
+            return;
+        }
+        var script = new ClassPathResource(scriptName, Outbox.class);
+        if (!mayChange) {
+            throw new IllegalStateException("the table refund_outbox " + advice + " it with " + script.getPath()
+                    + " from the starter's jar, or set refund-fence.outbox.create-table=true");
+        }
+        try {
+            relayTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
+        } catch (ScriptException failed) {
+            // Another instance may have run the script at the same time.
+            if (!hasColumn(column)) {
+                throw failed;
+            }
+            LOG.warn("{} has failed, which is harmless only if another instance has run it", scriptName, failed);
+        }
+    }
+
+    private boolean hasColumn(String column) {
+        try {
+            inRelayTransaction(() -> jdbc.queryForList("SELECT " + column + " FROM refund_outbox WHERE FALSE"));
+            return true;
+        } catch (BadSqlGrammarException missing) {
+            return false;
+        }
     }
 
     /** Records which table the relay works on. With a multi-tenant DataSource, call it on a thread that has selected no tenant. */
@@ -144,7 +178,7 @@ final class Outbox {
      * Inserts a row in the application's transaction, and returns the body that is now stored. An existing row of that kind and name is
      * replaced only if Refund Fence has refused it, or if it is undelivered and Refund Fence has refused its payment's registration.
      */
-    String addOrReplaceRefused(String kind, String name, String paymentId, String body) {
+    String addOrReplaceRefused(String kind, String name, String paymentId, String body, boolean urgent) {
         requireTransactionOnRelayTable();
         String read = "SELECT body FROM refund_outbox WHERE kind = ? AND name = ?";
         // Adding an identical row again must take no lock, or it could deadlock: a RefundListener's transaction may
@@ -156,12 +190,13 @@ final class Outbox {
         long now = clock.millis();
         if (stored.isEmpty()) {
             jdbc.update(
-                    "INSERT INTO refund_outbox (kind, name, payment_id, body, traceparent, waiting_since, created_at, due_at)"
-                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicateClause,
+                    "INSERT INTO refund_outbox (kind, name, payment_id, body, urgent, traceparent, waiting_since, created_at, due_at)"
+                            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) " + dialect.ignoreDuplicateClause,
                     kind,
                     name,
                     paymentId,
                     body,
+                    urgent,
                     TraceParent.current(),
                     now,
                     now,
@@ -175,10 +210,11 @@ final class Outbox {
                 .isEmpty();
         // Replacing a refund's body is safe: its idempotency key stays, so at most one of the two requests is paid.
         jdbc.update(
-                "UPDATE refund_outbox SET payment_id = ?, body = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
+                "UPDATE refund_outbox SET payment_id = ?, body = ?, urgent = ?, refused = FALSE, attempt = attempt + 1, due_at = ?"
                         + " WHERE kind = ? AND name = ? AND (refused OR (? AND NOT delivered))",
                 paymentId,
                 body,
+                urgent,
                 now,
                 kind,
                 name,
@@ -200,9 +236,33 @@ final class Outbox {
         jdbc.update("DELETE FROM refund_outbox WHERE kind = 'payment' AND name = ? AND refused", row.name());
     }
 
-    /** Takes the earliest row that is due by {@code dueBy} (epoch ms), and hides it from other threads for {@code lease}; null if none. */
+    /**
+     * Takes a row that is due by {@code dueBy} (epoch ms), and hides it from other threads for {@code lease}; null if there is none. Urgent
+     * rows come first, and otherwise the one that has been due longest.
+     */
     @Nullable
     Claim claim(long dueBy, Duration lease) {
+        Claim claim = claimNext(true, dueBy, lease);
+        if (claim == null && makeAwaitedRegistrationsUrgent(dueBy)) {
+            claim = claimNext(true, dueBy, lease);
+        }
+        return claim == null ? claimNext(false, dueBy, lease) : claim;
+    }
+
+    /**
+     * Otherwise a single refund would wait for its payment's registration, and that for 10,000 bulk refunds. The relay does this, and not
+     * the request, so that the application's transaction locks no further rows. Returns whether there was such a registration.
+     */
+    private boolean makeAwaitedRegistrationsUrgent(long dueBy) {
+        return inRelayTransaction(() -> {
+            List<String> names = jdbc.queryForList(SELECT_REGISTRATIONS_THAT_HOLD_URGENT_REFUNDS, String.class, dueBy);
+            names.forEach(name ->
+                    jdbc.update("UPDATE refund_outbox SET urgent = TRUE WHERE kind = 'payment' AND name = ?", name));
+            return !names.isEmpty();
+        });
+    }
+
+    private @Nullable Claim claimNext(boolean urgent, long dueBy, Duration lease) {
         long now = clock.millis();
         List<Claim> due = inRelayTransaction(() -> {
             List<Claim> rows = jdbc.query(
@@ -219,6 +279,7 @@ final class Outbox {
                             Duration.ofMillis(
                                     row.getObject("waiting_since") == null ? 0 : now - row.getLong("waiting_since")),
                             Duration.ofMillis(now - row.getLong("created_at"))),
+                    urgent,
                     dueBy);
             rows.forEach(claim -> jdbc.update(
                     "UPDATE refund_outbox SET attempt = ?, due_at = ? WHERE kind = ? AND name = ?",
@@ -233,7 +294,7 @@ final class Outbox {
 
     /**
      * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the {@link RefundListener}s
-     * received last.
+     * received last. A refund with an outcome is no longer urgent.
      *
      * @param dueIn how soon to poll the refund's status again; null if nothing is left to do
      * @return false, with nothing written, if the row was claimed again or changed since this claim
@@ -243,8 +304,9 @@ final class Outbox {
         return 1
                 == jdbc.update(
                         "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, last_notified_outcome = ?, problem = NULL, waiting_since = NULL,"
-                                + " due_at = ?, finished_at = ?" + WHERE_CLAIM_IS_CURRENT,
+                                + " urgent = (urgent AND ?), due_at = ?, finished_at = ?" + WHERE_CLAIM_IS_CURRENT,
                         lastNotifiedOutcome,
+                        lastNotifiedOutcome == null,
                         dueIn == null ? null : now + dueIn.toMillis(),
                         dueIn == null ? now : null,
                         claim.kind(),
@@ -286,6 +348,51 @@ final class Outbox {
                 "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
                 clock.millis(),
                 key));
+    }
+
+    /** As {@link #makeDue}, unless the listeners have received this outcome last. */
+    void makeDueUnlessNotified(String key, String outcome) {
+        inRelayTransaction(() -> jdbc.update(
+                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?"
+                        + " AND COALESCE(last_notified_outcome, '') <> ?",
+                clock.millis(),
+                key,
+                outcome));
+    }
+
+    /** As {@link #makeDue}, for every delivered refund that is not finished. */
+    void makeWatchedRefundsDue() {
+        long now = clock.millis();
+        inRelayTransaction(() -> jdbc.update(
+                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE due_at > ? AND kind = 'refund' AND delivered",
+                now,
+                now));
+    }
+
+    /** Adds the feed's row, due now, unless the table has it. */
+    void addFeedIfMissing() {
+        long now = clock.millis();
+        inRelayTransaction(() -> jdbc.queryForList("SELECT 1 FROM refund_outbox WHERE kind = 'feed'")
+                        .isEmpty()
+                ? jdbc.update(
+                        "INSERT INTO refund_outbox (kind, name, payment_id, body, delivered, urgent, created_at, due_at)"
+                                + " VALUES ('feed', 'outcomes', '', '', TRUE, TRUE, ?, ?) "
+                                + dialect.ignoreDuplicateClause,
+                        now,
+                        now)
+                : 0);
+    }
+
+    /** Stores how far the feed is read and when to read on, unless its row was claimed again since this claim. */
+    void advanceFeed(Claim claim, String cursor, Duration dueIn) {
+        inRelayTransaction(() -> jdbc.update(
+                "UPDATE refund_outbox SET body = ?, problem = NULL, waiting_since = NULL, due_at = ?"
+                        + WHERE_CLAIM_IS_CURRENT,
+                cursor,
+                clock.millis() + dueIn.toMillis(),
+                claim.kind(),
+                claim.name(),
+                claim.attempt()));
     }
 
     /** Sets {@code due_at} of every unfinished row to 0, so that {@code claim(0, ...)} takes each once. Current claims become void. */

@@ -3,28 +3,30 @@ package dev.refundfence.spring;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.springframework.dao.DataAccessException;
 
 /**
- * The outbox's entry in the health endpoint. It is {@code DOWN} only if Refund Fence refuses our credentials. Any other problem is
- * {@code UNDELIVERED}, which Spring Boot leaves out of the overall status, because the application must stay in service while Refund Fence
- * is unreachable.
+ * The outbox's entry in the health endpoint. It is never {@code DOWN}, because the application must stay in service whatever is wrong with
+ * its refunds. Every problem is {@code UNDELIVERED}, which Spring Boot leaves out of the overall status.
  */
 record OutboxHealth(String status, Map<String, Object> details) {
 
     /** An outbox row that waits longer is reported even without an error, because no error is recorded if no thread sends the rows. */
     private static final Duration LONGEST_NORMAL_WAIT = Duration.ofMinutes(5);
 
-    static OutboxHealth of(Outbox outbox, Delivery delivery) {
-        Outbox.Backlog backlog = outbox.backlog();
+    static OutboxHealth of(Outbox outbox) {
+        try {
+            return of(outbox.backlog());
+        } catch (DataAccessException unreadable) {
+            return new OutboxHealth("UNDELIVERED", Map.of("error", unreadable.toString()));
+        }
+    }
+
+    private static OutboxHealth of(Outbox.Backlog backlog) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("waiting", backlog.rows());
         details.put("longestWaitSeconds", backlog.longestWait().toSeconds());
         details.put("problems", backlog.problems());
-        String refused = delivery.credentialsError();
-        if (refused != null) {
-            details.put("error", refused);
-            return new OutboxHealth("DOWN", details);
-        }
         boolean normal = backlog.problems().isEmpty() && backlog.longestWait().compareTo(LONGEST_NORMAL_WAIT) < 0;
         return new OutboxHealth(normal ? "UP" : "UNDELIVERED", details);
     }

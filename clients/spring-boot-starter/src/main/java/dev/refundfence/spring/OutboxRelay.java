@@ -14,7 +14,7 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
- * The background threads that send the outbox's rows to Refund Fence, poll the refunds and call the listeners. Every
+ * The background threads that send the outbox's rows to Refund Fence, learn their outcomes and call the listeners. Every
  * instance of the application runs one relay, and the relays share the rows. Thread-safe.
  */
 public final class OutboxRelay implements SmartLifecycle {
@@ -87,17 +87,16 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     private void runHousekeeping(ExecutorService pool) {
-        boolean credentialsAccepted = false;
         try {
             while (!pool.isShutdown()) {
                 runLoggingFailures(() -> {
                     // The table's location is read anew each time, because a failover or a rotation of credentials can
                     // change the database's server or login.
                     outbox.locateRelayTable();
+                    outbox.addFeedIfMissing();
                     outbox.prunePaymentsAndPaidRefunds(settings.retention());
                     return true;
                 });
-                credentialsAccepted = credentialsAccepted || runLoggingFailures(delivery::checkCredentials);
                 TimeUnit.SECONDS.sleep(HOUSEKEEPING_INTERVAL_SECONDS);
             }
         } catch (InterruptedException stopped) {

@@ -181,9 +181,9 @@ public final class RefundFenceAutoConfiguration {
     @ConditionalOnClass(HealthIndicator.class)
     static class Boot4HealthConfiguration {
         @Bean
-        HealthIndicator refundFenceHealthIndicator(Outbox outbox, Delivery delivery) {
+        HealthIndicator refundFenceHealthIndicator(Outbox outbox) {
             return () -> {
-                OutboxHealth health = OutboxHealth.of(outbox, delivery);
+                OutboxHealth health = OutboxHealth.of(outbox);
                 return Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -195,9 +195,9 @@ public final class RefundFenceAutoConfiguration {
     @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
     static class Boot3HealthConfiguration {
         @Bean("refundFence")
-        org.springframework.boot.actuate.health.HealthIndicator health(Outbox outbox, Delivery delivery) {
+        org.springframework.boot.actuate.health.HealthIndicator health(Outbox outbox) {
             return () -> {
-                OutboxHealth health = OutboxHealth.of(outbox, delivery);
+                OutboxHealth health = OutboxHealth.of(outbox);
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();

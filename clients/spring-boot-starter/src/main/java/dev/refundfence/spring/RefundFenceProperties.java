@@ -57,10 +57,11 @@ record RefundFenceProperties(
      *     need the same caller name.
      * @param lease How long other instances leave a claimed row alone, and so the delay after a crash. Keep it longer than three times
      *     {@code refund-fence.timeout}.
-     * @param watchFor Up to which age a closed refund is still polled, in case its outcome changes.
-     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer polled, is kept.
+     * @param watchFor The age at which a closed refund's status is read a last time. Until then it is also read after a gap in
+     *     the feed of outcomes.
+     * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer watched, is kept.
      *     The rows of other refunds are never deleted.
-     * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.
+     * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing, and upgraded if it is old.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,

@@ -61,7 +61,8 @@ public final class Refunds {
                 Outbox.KIND_PAYMENT,
                 UUID.nameUUIDFromBytes(body.getBytes(StandardCharsets.UTF_8)).toString(),
                 payment.paymentId(),
-                body);
+                body,
+                false);
     }
 
     /**
@@ -81,13 +82,14 @@ public final class Refunds {
     }
 
     /**
-     * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent.
+     * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent. It overtakes
+     * waiting rows unless it is {@link NewRefund#asBulk bulk}.
      *
      * @throws KeyReusedException if the key was used for another payment or amount
      */
     public void request(NewRefund refund) {
-        NewRefund stored = OutboxJson.parseRefund(
-                addRowAndWakeRelay(Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund)));
+        NewRefund stored = OutboxJson.parseRefund(addRowAndWakeRelay(
+                Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund), !refund.bulk()));
         if (!stored.hasSamePaymentAndAmount(refund)) {
             throw new KeyReusedException(
                     "this is " + refund + ", but its key already names " + stored + ", which may be paid");
@@ -102,8 +104,8 @@ public final class Refunds {
         }
     }
 
-    private String addRowAndWakeRelay(String kind, String name, String paymentId, String body) {
-        String stored = outbox.addOrReplaceRefused(kind, name, paymentId, body);
+    private String addRowAndWakeRelay(String kind, String name, String paymentId, String body, boolean urgent) {
+        String stored = outbox.addOrReplaceRefused(kind, name, paymentId, body, urgent);
         // Wakes the relay after the commit. Without this it would find the row at its next poll, within a second.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
             TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

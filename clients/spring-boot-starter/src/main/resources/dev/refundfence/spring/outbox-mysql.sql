@@ -1,7 +1,7 @@
 -- The payment registrations and refund requests that this service sends to Refund Fence, and the progress of each.
 -- Times are milliseconds since 1970.
 CREATE TABLE IF NOT EXISTS refund_outbox (
-    -- 'payment' or 'refund'.
+    -- 'payment', 'refund', or 'feed' for the one row whose body is the cursor in Refund Fence's feed of outcomes.
     kind                  VARCHAR(8)   NOT NULL,
     -- A refund's operation key, or a hash of a payment's body. Case matters.
     name                  VARCHAR(128) NOT NULL,
@@ -27,9 +27,12 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     due_at                BIGINT       NULL,
     -- When due_at last became null. The retention counts from then.
     finished_at           BIGINT       NULL,
+    -- Whether the row goes before the others: an open refund that is not bulk, a registration that holds one back, or the feed.
+    urgent                BOOLEAN      NOT NULL DEFAULT FALSE,
     PRIMARY KEY (kind, name),
     INDEX refund_outbox_payment (payment_id, kind),
     INDEX refund_outbox_due (due_at),
+    INDEX refund_outbox_next (urgent, due_at),
     INDEX refund_outbox_waiting (waiting_since),
     INDEX refund_outbox_finished (finished_at)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -14,9 +14,11 @@ CREATE TABLE IF NOT EXISTS refund_outbox (
     created_at            BIGINT       NOT NULL,
     due_at                BIGINT       NULL,
     finished_at           BIGINT       NULL,
+    urgent                BOOLEAN      NOT NULL DEFAULT FALSE,
     PRIMARY KEY (kind, name)
 );
 CREATE INDEX IF NOT EXISTS refund_outbox_payment ON refund_outbox (payment_id, kind);
 CREATE INDEX IF NOT EXISTS refund_outbox_due ON refund_outbox (due_at);
+CREATE INDEX IF NOT EXISTS refund_outbox_next ON refund_outbox (urgent, due_at);
 CREATE INDEX IF NOT EXISTS refund_outbox_waiting ON refund_outbox (waiting_since);
 CREATE INDEX IF NOT EXISTS refund_outbox_finished ON refund_outbox (finished_at);

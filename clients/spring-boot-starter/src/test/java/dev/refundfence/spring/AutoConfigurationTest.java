@@ -2,6 +2,7 @@ package dev.refundfence.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.boot.health.contributor.Status.UP;
 
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NoAnswerException;
@@ -20,6 +21,8 @@ import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -98,6 +101,21 @@ class AutoConfigurationTest {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContainingAll("refund-fence-workflows", "refund-fence.url"));
+    }
+
+    @Test
+    void the_shop_starts_and_stays_in_service_while_refund_fence_cannot_be_reached() {
+        signing()
+                .withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.timeout=50ms")
+                .run(context -> {
+                    context.getBean(Outbox.class).addFeedIfMissing();
+                    context.getBean(OutboxRelay.class).drain();
+
+                    var health = context.getBean(HealthIndicator.class).health().getStatus();
+                    assertThat(health.getCode()).isEqualTo("UNDELIVERED");
+                    assertThat(StatusAggregator.getDefault().getAggregateStatus(health, UP))
+                            .isEqualTo(UP);
+                });
     }
 
     private ApplicationContextRunner signing() {

@@ -1,9 +1,18 @@
 package dev.refundfence.spring;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 @Tag("service")
 class OutboxOnMysqlTest extends OutboxSuite {
@@ -12,5 +21,33 @@ class OutboxOnMysqlTest extends OutboxSuite {
     List<String> database() {
         SchemaAccess schema = DatabaseServer.shared().freshSchema();
         return List.of(schema.url(), schema.migrationUser(), schema.migrationPassword());
+    }
+
+    @Test
+    void a_claim_reads_few_rows_however_many_bulk_refunds_and_registrations_wait() {
+        List<String> login = database();
+        try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
+            var jdbc = new JdbcTemplate(connection);
+            var outbox = new Outbox(connection, new OpenTransactions(connection), Clock.systemUTC());
+            outbox.ensureAndLocateTable(true);
+            jdbc.update("INSERT INTO refund_outbox (kind, name, payment_id, body, created_at, due_at) VALUES "
+                    + IntStream.range(0, 2_000)
+                            .mapToObj(
+                                    "('payment', 'p%1$d', 'p%1$d', '', 0, %1$d), ('refund', 'r%1$d', 'p%1$d', '', 0, %1$d)"
+                                            ::formatted)
+                            .collect(Collectors.joining(", ")));
+            long before = rowsRead(jdbc);
+
+            assertThat(outbox.claim(System.currentTimeMillis(), Duration.ofMinutes(1)))
+                    .isNotNull();
+
+            assertThat(rowsRead(jdbc) - before).isLessThan(1_000);
+        }
+    }
+
+    private static long rowsRead(JdbcTemplate jdbc) {
+        return jdbc.query("SHOW SESSION STATUS LIKE 'Handler_read%'", (row, number) -> row.getLong(2)).stream()
+                .mapToLong(Long::longValue)
+                .sum();
     }
 }

@@ -25,11 +25,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,6 +58,7 @@ abstract class OutboxSuite {
     private static final NewPayment PAYMENT = new NewPayment("pay", "stripe", "pi_1", euros(100));
 
     private final BlockingQueue<Refund> calls = new LinkedBlockingQueue<>();
+    private final List<String> requests = new CopyOnWriteArrayList<>();
     volatile FakeRefundClient service;
     private volatile Consumer<Refund> inListener;
     private volatile String traceOfRequest;
@@ -76,6 +80,7 @@ abstract class OutboxSuite {
     private ConfigurableApplicationContext start(List<String> database, String... settings) {
         RefundClient current = (RefundClient) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {RefundClient.class}, (proxy, method, arguments) -> {
+                    requests.add(method.getName());
                     if (method.getName().equals("request")) {
                         traceOfRequest = TraceParent.current();
                     }
@@ -128,6 +133,7 @@ abstract class OutboxSuite {
         jdbc.update("DELETE FROM refund_outbox");
         jdbc.update("DELETE FROM heard");
         calls.clear();
+        requests.clear();
         service = new FakeRefundClient();
         inListener = refund -> {};
         commit(() -> refunds.register(PAYMENT));
@@ -225,17 +231,159 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_wrong_secret_takes_the_health_down_and_loses_nothing() {
+    void a_wrong_secret_or_clock_is_visible_leaves_the_shop_in_service_and_loses_nothing() {
         service.refuseCredentials(true);
         request("one", 30);
         relay.drain();
-        assertThat(health().getStatus().getCode()).isEqualTo("DOWN");
+        assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
+        assertThat(problems()).asString().contains("refuses the signature");
 
         service.refuseCredentials(false);
         relay.drain();
 
         assertThat(heard()).containsExactly("one SUCCEEDED");
         assertThat(health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void an_outbox_that_cannot_be_read_leaves_the_shop_in_service() {
+        jdbc.execute("ALTER TABLE refund_outbox RENAME TO elsewhere");
+        try {
+            assertThat(health().getStatus().getCode()).isEqualTo("UNDELIVERED");
+        } finally {
+            jdbc.execute("ALTER TABLE elsewhere RENAME TO refund_outbox");
+        }
+    }
+
+    @Test
+    void a_single_refund_and_the_registration_that_it_waits_for_overtake_bulk_refunds() {
+        for (String id : List.of("bulk-1", "bulk-2", "bulk-3")) {
+            commit(() -> {
+                refunds.register(new NewPayment(id, "stripe", "pi_" + id, euros(100)));
+                refunds.request(new NewRefund(id, id, euros(10)).asBulk());
+            });
+        }
+        pass(Duration.ofSeconds(1));
+        commit(() -> {
+            refunds.register(new NewPayment("new", "stripe", "pi_new", euros(100)));
+            refunds.request("single", "new", euros(10));
+        });
+
+        processDueRows();
+
+        assertThat(service.paidRefunds()).map(NewRefund::key).hasSize(4).startsWith("single");
+        assertThat(requests).startsWith("register", "request");
+    }
+
+    @Test
+    void a_refund_that_is_paid_at_once_takes_three_requests_in_its_life() {
+        relay.drain();
+        requests.clear();
+        request("one", 30);
+
+        liveFor(Duration.ofDays(400));
+
+        assertThat(requests.size()).as("%s", requests).isEqualTo(3);
+    }
+
+    @Test
+    void a_refund_that_is_open_for_a_day_takes_few_requests() {
+        relay.drain();
+        requests.clear();
+        service.sendToReview("one");
+        request("one", 30);
+
+        liveFor(Duration.ofDays(1));
+
+        assertThat(requests.size()).isBetween(2, 8);
+    }
+
+    @Test
+    void the_feed_reports_late_outcomes_and_costs_a_request_only_for_a_refund_that_has_one() {
+        startFeed();
+        service.sendToReview("decided");
+        List.of("returned", "decided", "unchanged").forEach(key -> request(key, 10));
+        processDueRows();
+        pass(Duration.ofDays(40));
+        processDueRows();
+        calls.clear();
+        service.returnRefund("returned");
+        service.succeed("decided");
+        requests.clear();
+
+        pass(Duration.ofMinutes(1));
+        processDueRows();
+
+        assertThat(calls)
+                .map(refund -> refund.key() + " " + refund.state())
+                .containsExactlyInAnyOrder("returned RETURNED", "decided SUCCEEDED");
+        assertThat(requests).filteredOn("status"::equals).hasSize(2);
+    }
+
+    @Test
+    void an_outcome_that_the_listeners_have_had_is_not_read_again_when_the_feed_lists_it() {
+        startFeed();
+        request("one", 30);
+        processDueRows();
+        requests.clear();
+
+        pass(Duration.ofMinutes(1));
+        processDueRows();
+
+        assertThat(requests).containsOnly("outcomes");
+    }
+
+    @Test
+    void a_feed_that_fails_is_visible_and_its_outcomes_are_heard_afterwards() {
+        startFeed();
+        request("one", 30);
+        processDueRows();
+        service.returnRefund("one");
+        service.refuseCredentials(true);
+        pass(Duration.ofMinutes(1));
+        processDueRows();
+        assertThat(problems()).singleElement().asString().contains("feed outcomes", "refuses the signature");
+
+        service.refuseCredentials(false);
+        service.loseNextReply();
+        liveFor(Duration.ofMinutes(6));
+
+        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED");
+        assertThat(health().getStatus().getCode()).isEqualTo("UP");
+    }
+
+    @Test
+    void after_a_gap_in_the_feed_each_watched_refund_is_read_again_but_after_new_single_refunds() {
+        request("one", 30);
+        processDueRows();
+        service.returnRefund("one");
+        Outbox outbox = shop.getBean(Outbox.class);
+        outbox.addFeedIfMissing();
+        shop.getBean(Delivery.class).processRow(outbox.claim(Long.MAX_VALUE, Duration.ZERO));
+        pass(Duration.ofSeconds(1));
+        request("two", 30);
+
+        processDueRows();
+
+        assertThat(heard()).containsExactly("one SUCCEEDED", "two SUCCEEDED", "one RETURNED");
+    }
+
+    @Test
+    void a_table_of_the_first_version_is_upgraded_with_its_rows_or_refused_if_migrations_own_it() {
+        request("paid", 10);
+        relay.drain();
+        request("waiting", 10);
+        boolean isMysql = database.get(0).startsWith("jdbc:mysql");
+        jdbc.execute("DROP INDEX refund_outbox_next" + (isMysql ? " ON refund_outbox" : ""));
+        jdbc.execute("ALTER TABLE refund_outbox DROP COLUMN urgent");
+        Outbox outbox = shop.getBean(Outbox.class);
+
+        assertThatThrownBy(() -> outbox.ensureAndLocateTable(false)).hasMessageContaining("outbox-from-0.1.sql");
+        outbox.ensureAndLocateTable(true);
+        service.returnRefund("paid");
+        startFeed();
+
+        assertThat(heard()).containsExactlyInAnyOrder("paid SUCCEEDED", "waiting SUCCEEDED", "paid RETURNED");
     }
 
     @Test
@@ -536,6 +684,7 @@ abstract class OutboxSuite {
             TimeUnit.MILLISECONDS.sleep(10);
         }
         background.stop();
+        jdbc.update("DELETE FROM refund_outbox WHERE kind = 'feed'");
         jdbc.update("DELETE FROM heard");
 
         commit(() -> refunds.register(PAYMENT));
@@ -588,12 +737,42 @@ abstract class OutboxSuite {
         age("finished_at", Duration.ofDays(366));
     }
 
+    private void startFeed() {
+        shop.getBean(Outbox.class).addFeedIfMissing();
+        processDueRows();
+    }
+
+    /** Lets time pass, and processes each row when it becomes due. */
+    private void liveFor(Duration time) {
+        for (Duration left = time; !left.isZero(); ) {
+            processDueRows();
+            Long next = jdbc.queryForObject("SELECT MIN(due_at) FROM refund_outbox", Long.class);
+            long untilNext = next == null ? Long.MAX_VALUE : Math.max(0, next - System.currentTimeMillis());
+            Duration step = Duration.ofMillis(Math.min(untilNext, left.toMillis()));
+            pass(step);
+            left = left.minus(step);
+        }
+    }
+
+    /** Unlike {@code drain()}, takes only the rows that are due, and in the relay's order. */
+    private void processDueRows() {
+        Outbox outbox = shop.getBean(Outbox.class);
+        Stream.generate(() -> outbox.claim(System.currentTimeMillis(), Duration.ofMinutes(5)))
+                .takeWhile(Objects::nonNull)
+                .forEach(shop.getBean(Delivery.class)::processRow);
+    }
+
+    private void pass(Duration time) {
+        jdbc.update("UPDATE refund_outbox SET created_at = created_at - %1$d, due_at = due_at - %1$d"
+                .formatted(time.toMillis()));
+    }
+
     private void age(String column, Duration by) {
         jdbc.update("UPDATE refund_outbox SET %1$s = %1$s - %2$d".formatted(column, by.toMillis()));
     }
 
     private List<String> rows() {
-        return jdbc.queryForList("SELECT name FROM refund_outbox", String.class);
+        return jdbc.queryForList("SELECT name FROM refund_outbox WHERE kind <> 'feed'", String.class);
     }
 
     private void request(String key, long euros) {
