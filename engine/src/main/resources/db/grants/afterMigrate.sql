@@ -33,6 +33,8 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.lost_periods TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_webhook_gaps TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.commit_counters TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_seal TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.SPRING_SESSION TO ${accounts};

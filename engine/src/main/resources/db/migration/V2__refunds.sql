@@ -124,3 +124,35 @@ CREATE TABLE waiting_files (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_waiting_files_created ON waiting_files (created_at);
+
+-- Witnesses of commits (Witnesses). Each transaction of a process raises a counter that no other transaction is using, so
+-- a process has as many rows as it has had commits under way at once. A lower value than the process remembers proves a loss.
+CREATE TABLE commit_counters (
+    instance CHAR(36) NOT NULL,
+    slot     INT      NOT NULL,
+    commits  BIGINT   NOT NULL,
+    CONSTRAINT pk_commit_counters PRIMARY KEY (instance, slot)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- One row, which each transaction reads under a shared lock before it commits (Seal). It stops all writes for a planned move.
+CREATE TABLE database_seal (
+    id            INT         NOT NULL,
+    -- Random. Temporal gets it while the calls in flight end, so before sealed_at is set.
+    token         CHAR(36)    NULL,
+    -- Until then no refund is claimed. A seal that is not completed by then is forgotten.
+    sealing_until DATETIME(6) NULL,
+    -- Both are null unless the database is sealed.
+    sealed_at     DATETIME(6) NULL,
+    sealed_server VARCHAR(64) NULL,
+    CONSTRAINT pk_database_seal PRIMARY KEY (id),
+    CONSTRAINT ck_database_seal_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- When an instance found the tables on another server. Set only while that is the sole reason for unadopted, so while every
+-- instance may yet find all its commits there. checked_until then says where a loss would begin.
+ALTER TABLE database_identity ADD COLUMN server_changed_at DATETIME(6) NULL;
+-- The server on which the process last looked for its commits.
+ALTER TABLE heartbeats ADD COLUMN server VARCHAR(64) NULL;
+
+-- When the gap of closed_epoch was closed. Null if version 0.1.0 closed it, whose operators vouched for no repeated requests.
+ALTER TABLE closed_webhook_gaps ADD COLUMN closed_at DATETIME(6) NULL;

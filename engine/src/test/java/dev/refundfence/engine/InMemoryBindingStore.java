@@ -1,10 +1,13 @@
 package dev.refundfence.engine;
 
 import dev.refundfence.engine.failover.NamespaceBinding;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Temporal's record of the database, for tests without Temporal. {@code TemporalBindingStoreTest} has the real one. Thread-safe. */
 public final class InMemoryBindingStore implements NamespaceBinding.BindingStore {
     private NamespaceBinding.VersionedBinding entry = new NamespaceBinding.VersionedBinding(null, 0);
+    private final Map<String, NamespaceBinding> openersBySeal = new HashMap<>();
     private int writes;
 
     /** Whether reads and writes fail. */
@@ -33,8 +36,17 @@ public final class InMemoryBindingStore implements NamespaceBinding.BindingStore
         return true;
     }
 
+    @Override
+    public synchronized NamespaceBinding useSeal(String token, NamespaceBinding opener) {
+        if (isAway || isReadOnly) {
+            throw new NamespaceBinding.UnavailableException("takes no writes", null);
+        }
+        return openersBySeal.computeIfAbsent(token, unused -> opener);
+    }
+
     /** Loses the record. */
     public synchronized void empty() {
         entry = new NamespaceBinding.VersionedBinding(null, 0);
+        openersBySeal.clear();
     }
 }

@@ -1,7 +1,7 @@
 package dev.refundfence.engine;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
-import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
+import static dev.refundfence.engine.schema.Tables.COMMIT_COUNTERS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -253,9 +253,10 @@ public final class Rows {
                 reason));
     }
 
-    /** The heartbeat of the only instance. A commit raises it unless it has another witness. */
-    public long heartbeat() {
-        return transactions.read(sql -> sql.fetchSingle(HEARTBEATS).get(HEARTBEATS.BEAT));
+    /** The counter of the only instance, which has made one commit at a time. A commit raises it unless it has another witness. */
+    public long countedCommits() {
+        return transactions.read(
+                sql -> sql.fetchOptional(COMMIT_COUNTERS).map(row -> row.getCommits()).orElse(0L));
     }
 
     public void resumeSends() {

@@ -13,6 +13,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Schema;
+import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
@@ -444,7 +445,10 @@ public final class StoreFixture implements AutoCloseable {
     public void asOwner(String statement) {
         DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
-            new Rows(new Transactions(owner)).execute(statement);
+            new Transactions(owner).write(sql -> {
+                Seal.ignore(sql);
+                return sql.execute(statement);
+            });
         }
     }
 

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             ProviderControlsCommand.Resume.class,
             ProviderControlsCommand.RateLimit.class,
             WebhookGapCommand.class,
+            DatabaseCommand.class,
             ProviderCheckCommand.ProviderGroup.class,
             RestartWorkflow.class,
             Verify.class,

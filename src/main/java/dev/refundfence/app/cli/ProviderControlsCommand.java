@@ -66,8 +66,8 @@ abstract class ProviderControlsCommand extends PrintingCommand {
 
         @Option(
                 names = "--new-database",
-                description = "Adopts the database after a failover, a move or a restore. Each refund then counts"
-                        + " as possibly sent: see docs/explanation/failover.md.")
+                description = "Adopts the database after a failover, a move or a restore. Unless it provably has every"
+                        + " commit, each refund then counts as possibly sent: see docs/explanation/failover.md.")
         private boolean newDatabase;
 
         @Option(

@@ -5,6 +5,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Messages;
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -66,6 +67,7 @@ class ErrorPages {
     static final Failure MISSING_ROLE = new Failure(403, "no_role");
     private static final Failure STATEMENT_REFUSED = new Failure(500, "database_refused");
     private static final Failure DATABASE_UNAVAILABLE = new Failure(503, "no_database");
+    private static final Failure DATABASE_SEALED = new Failure(503, "database_sealed");
     static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");
 
     private final ViewResolver views;
@@ -97,6 +99,9 @@ class ErrorPages {
     }
 
     static Failure databaseFailure(RuntimeException failure) {
+        if (failure instanceof DatabaseSealedException) {
+            return DATABASE_SEALED;
+        }
         return failure instanceof StatementRefusedException ? STATEMENT_REFUSED : DATABASE_UNAVAILABLE;
     }
 

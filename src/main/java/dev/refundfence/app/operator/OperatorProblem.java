@@ -131,6 +131,8 @@ public enum OperatorProblem implements ProblemCode {
      * docs/explanation/failover.md).
      */
     DATABASE_CHANGED(409, "Database changed"),
+    /** The database cannot be sealed, or not unsealed on this server. Read {@code detail} (see docs/how-to/move-the-database.md). */
+    MOVE_REFUSED(409, "Move refused"),
     /**
      * The settlement file is malformed, incomplete, or another provider's report. Download it again, and upload it
      * unchanged (see docs/how-to/close-the-day.md).

@@ -5,6 +5,7 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.failover.FailoverMonitor.RestoreQuestion;
+import dev.refundfence.engine.failover.MoveRefusedException;
 import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -114,6 +115,12 @@ public final class ProviderService {
     }
 
     private ProblemException dataLossDecisionNeededProblem() {
+        if (failoverMonitor.isOnAnotherServer()) {
+            return new ProblemException(
+                    OperatorProblem.DATABASE_CHANGED,
+                    "the database is on another server, and no commit is missing so far. See that the old server is stopped,"
+                            + " then resume with new_database (--new-database): that puts no refund in doubt");
+        }
         RestoreQuestion question = failoverMonitor.restoreQuestion();
         return new ProblemException(
                 OperatorProblem.DATABASE_CHANGED,
@@ -132,6 +139,10 @@ public final class ProviderService {
         try {
             switch (failoverMonitor.adopt(by, transfersChecked)) {
                 case UNADOPTED, RESTORE_SUSPECTED -> LOG.warn("the database is adopted");
+                case ON_ANOTHER_SERVER -> LOG.warn("the database is adopted, and has lost no commit");
+                case SEALED, SEAL_USED ->
+                    throw new ProblemException(
+                            OperatorProblem.DATABASE_CHANGED, "the database is sealed: unseal it first");
                 case INTACT ->
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"
@@ -140,7 +151,7 @@ public final class ProviderService {
                     throw new ProblemException(
                             OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");
             }
-        } catch (FailoverMonitor.TransfersLostException e) {
+        } catch (FailoverMonitor.TransfersLostException | MoveRefusedException e) {
             throw new ProblemException(OperatorProblem.DATABASE_CHANGED, String.valueOf(e.getMessage()));
         } catch (NamespaceBinding.UnavailableException e) {
             throw new ProblemException(

@@ -1,10 +1,12 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemResponses;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.ResponseEntity;
@@ -16,6 +18,15 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public class DatabaseProblems extends ProblemResponses {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseProblems.class);
+    private static final Duration SEALED_RETRY_AFTER = Duration.ofSeconds(2);
+
+    @ExceptionHandler(DatabaseSealedException.class)
+    ResponseEntity<Problem> databaseSealed() {
+        return respond(
+                RequestProblem.DATABASE_UNAVAILABLE.toProblem(
+                        "the database is being moved to another server; send the same request again after Retry-After seconds"),
+                retryAfter(SEALED_RETRY_AFTER));
+    }
 
     // Never claim that nothing was stored: a request can span several transactions, and the first may have committed.
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})

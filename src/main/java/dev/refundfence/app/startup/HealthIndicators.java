@@ -94,7 +94,7 @@ final class HealthIndicators {
             } catch (StatusRuntimeException e) {
                 return down("Temporal does not answer: " + e.getStatus().getCode());
             }
-            return failoverMonitor.holdsLease()
+            return failoverMonitor.holdsLease() || failoverMonitor.isSealed()
                     ? Health.up()
                     : down("the database could not be checked against Temporal lately, so this instance"
                             + " neither sends nor cancels: see its log");

@@ -30,6 +30,8 @@ final class NamespaceGuard implements AutoCloseable {
     private static final Set<Status.Code> ACCESS_DENIED_CODES =
             Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
 
+    private static final Set<State> STATES_OF_A_COPY = Set.of(State.UNADOPTED, State.SEAL_USED);
+
     private final FailoverMonitor failoverMonitor;
     private final String namespace;
     private final Set<String> providers;
@@ -49,7 +51,9 @@ final class NamespaceGuard implements AutoCloseable {
      * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
      */
     void bindNamespaceOrRefuseStart(Duration checkEvery) throws InterruptedException {
-        for (int checks = 0; checkAtStart(checkEvery) == State.UNADOPTED && checks < CHECKS_PER_LEASE; checks++) {
+        for (int checks = 0;
+                STATES_OF_A_COPY.contains(checkAtStart(checkEvery)) && checks < CHECKS_PER_LEASE;
+                checks++) {
             LOG.info("waiting to see whether instances run on another copy of this database");
             Thread.sleep(checkEvery);
         }
@@ -153,7 +157,7 @@ final class NamespaceGuard implements AutoCloseable {
 
     private State throwIfOtherDatabaseOwnsNamespace(CheckResult found) {
         String advice = switch (found.state()) {
-            case INTACT, RESTORE_SUSPECTED, UNADOPTED -> null;
+            case INTACT, SEALED, SEAL_USED, ON_ANOTHER_SERVER, RESTORE_SUSPECTED, UNADOPTED -> null;
             case OTHER_TABLES ->
                 "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
                         + "\nOnly if it replaces the other for good: stop the other's instances, then run"
@@ -166,6 +170,7 @@ final class NamespaceGuard implements AutoCloseable {
             case ORIGINAL_IN_USE ->
                 "Id and schema are the same, but instances are still writing to the other."
                         + "\nAfter a failover, stop the old server or its instances first."
+                        + "\nAfter a planned move, point REFUNDS_DB_URL at the new server."
                         + "\nIf this is a copy for tests, give it a namespace of its own and set TEMPORAL_NAMESPACE.";
         };
         if (advice == null) {

@@ -21,6 +21,7 @@ import io.temporal.common.converter.DataConverterException;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +91,16 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         return tryReplaceBindingRun(id, (BindingRun) read.version(), owner)
                 && (!isAdoption || tryReplaceBindingRun(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
+    }
+
+    // Each token has a workflow of its own, which is never replaced. Temporal starts only one run for an id.
+    @Override
+    public NamespaceBinding useSeal(String token, NamespaceBinding opener) {
+        String workflowId = id + "-seal-" + token;
+        if (findRun(workflowId) == null && tryReplaceBindingRun(workflowId, null, opener)) {
+            return opener;
+        }
+        return Objects.requireNonNull(findRun(workflowId)).owner;
     }
 
     private boolean tryReplaceBindingRun(String workflowId, @Nullable BindingRun old, NamespaceBinding owner) {

@@ -11,6 +11,7 @@ import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.workflow.AwaitWorkflowImpl;
@@ -124,6 +125,11 @@ class TemporalConfiguration {
                         properties.db().postFailoverWindow(),
                         properties.db().maxHeartbeatGap(),
                         properties.db().diskMayLag()));
+    }
+
+    @Bean
+    PlannedMove plannedMove(FailoverMonitor failoverMonitor) {
+        return new PlannedMove(failoverMonitor);
     }
 
     /** Checks Temporal and the database. As a bean, this runs before the workers poll and the web server serves. */

@@ -37,6 +37,7 @@ class MainTest {
                 "resume",
                 "rate-limit",
                 "webhook-gap",
+                "database",
                 "restart-workflow",
                 "verify",
                 "erase",

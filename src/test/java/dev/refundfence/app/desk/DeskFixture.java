@@ -19,6 +19,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
@@ -142,6 +143,7 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
         beans.registerBean(FailoverMonitor.class, () -> store.watch());
+        beans.registerBean(PlannedMove.class);
         List.of(
                         Reviews.class,
                         WorkList.class,

@@ -189,7 +189,7 @@ class GroupFailoverIT {
     void group_that_is_bootstrapped_from_another_member_waits_for_an_operator() {
         MysqlNode primary = scene.primary();
         MysqlNode other = group.others(primary).getFirst();
-        // The member has every commit, so only the group's new id can tell.
+        // The member has every commit, so only the group's new id shows that no election has chosen it.
         primary.executeSql("SET GLOBAL super_read_only = ON");
         other.executeSql(
                 "SELECT WAIT_FOR_EXECUTED_GTID_SET('" + primary.executeSql("SELECT @@gtid_executed") + "')",

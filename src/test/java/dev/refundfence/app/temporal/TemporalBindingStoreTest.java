@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Test;
 /** The record of a namespace's database, on a Temporal server without any worker. */
 @Tag("service")
 class TemporalBindingStoreTest {
-    private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false);
-    private static final NamespaceBinding ADOPTED = new NamespaceBinding("tables", "b", 1, "adopter", 1, 2, false);
+    private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, null);
+    private static final NamespaceBinding ADOPTED =
+            new NamespaceBinding("tables", "b", 1, "adopter", 1, 2, false, null);
 
     @AutoClose("shutdownNow")
     private final WorkflowServiceStubs stubs =
@@ -42,7 +44,8 @@ class TemporalBindingStoreTest {
 
             var writes = LongStream.range(10L * round, 10L * round + 4)
                     .mapToObj(beat -> CompletableFuture.supplyAsync(
-                            () -> registry.replace(read, new NamespaceBinding("tables", "a", 0, "one", beat, 0, false)),
+                            () -> registry.replace(
+                                    read, new NamespaceBinding("tables", "a", 0, "one", beat, 0, false, null)),
                             Thread::startVirtualThread))
                     .toList();
 
@@ -73,6 +76,18 @@ class TemporalBindingStoreTest {
         assertThat(registry.replace(terminated, OLD)).isFalse();
 
         assertThat(registry.read().owner()).isEqualTo(ADOPTED);
+    }
+
+    @Test
+    void all_servers_that_use_a_seal_learn_the_same_first_one_and_so_does_a_repeat() {
+        var uses = Stream.of(OLD, ADOPTED, OLD, ADOPTED)
+                .map(opener -> CompletableFuture.supplyAsync(
+                        () -> registry.useSeal("token", opener), Thread::startVirtualThread))
+                .toList();
+
+        assertThat(uses.stream().map(CompletableFuture::join))
+                .containsOnly(registry.useSeal("token", OLD))
+                .containsOnly(registry.useSeal("token", ADOPTED));
     }
 
     @Test

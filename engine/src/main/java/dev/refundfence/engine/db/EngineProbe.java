@@ -41,6 +41,8 @@ record EngineProbe(Transactions transactions) {
     }
 
     private static String insertProbeRow(DSLContext sql) {
+        // An instance must be able to start on a sealed database, and a new server needs this probe most.
+        Seal.ignore(sql);
         String probe = UUID.randomUUID().toString();
         sql.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)

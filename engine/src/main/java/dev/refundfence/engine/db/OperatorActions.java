@@ -65,6 +65,9 @@ public final class OperatorActions {
         ADOPT_DATABASE,
         /** An operator confirmed that the database was not restored from a backup while no instance was running. */
         CONFIRM_NOT_RESTORED,
+        /** An operator stopped all writes to the database, for a planned move. */
+        SEAL_DATABASE,
+        UNSEAL_DATABASE,
         EXPORT,
         LOG_IN
     }

@@ -10,6 +10,8 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -21,7 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the store's pools, retry limits, detection of lost commits, metric events and test hooks to {@link TransactionRunner}. Thread-safe.
+ * Adds the store's pools, retry limits, detection of lost commits, {@link Seal}, metric events and test hooks to
+ * {@link TransactionRunner}. A transaction that would commit to a sealed database throws {@link DatabaseSealedException}. Thread-safe.
  */
 public final class Transactions extends TransactionRunner {
 
@@ -48,6 +51,8 @@ public final class Transactions extends TransactionRunner {
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final Witnesses witnesses = new Witnesses();
+    private final Set<DataSource> pools = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasMetSeal;
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -59,6 +64,7 @@ public final class Transactions extends TransactionRunner {
     public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
         this.dataSource = dataSource;
         this.listener = listener;
+        pools.add(dataSource);
     }
 
     public Transactions(DataSource dataSource) {
@@ -68,6 +74,7 @@ public final class Transactions extends TransactionRunner {
     /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock time-out. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
+        pools.add(pool);
     }
 
     /** Switches this thread back to the workers' pool. Harmless outside a request. */
@@ -78,6 +85,25 @@ public final class Transactions extends TransactionRunner {
     /** This process's latest commits, remembered in order to notice when a failover or a restore has lost them. */
     public Witnesses witnesses() {
         return witnesses;
+    }
+
+    /** Closes the connections of all pools, each as soon as it is idle. After a move, only a new connection reaches the new server. */
+    public void replaceConnections() {
+        hasMetSeal = false;
+        for (DataSource pool : pools) {
+            if (pool instanceof HikariDataSource hikari && hikari.isRunning()) {
+                hikari.getHikariPoolMXBean().softEvictConnections();
+            }
+        }
+    }
+
+    /** Whether a transaction has found the database sealed since {@link #replaceConnections}. */
+    public boolean hasMetSeal() {
+        return hasMetSeal;
+    }
+
+    void rememberSeal() {
+        hasMetSeal = true;
     }
 
     public static Transactions of(DSLContext sql) {
@@ -175,11 +201,11 @@ public final class Transactions extends TransactionRunner {
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }
-                // The counter that detects lost commits is raised last. All threads share its row, so whoever has
-                // locked that row must not wait for another lock.
                 if (sql.data(Witnesses.class) == null) {
-                    witnesses.raiseHeartbeat(sql);
+                    witnesses.countCommit(sql);
                 }
+                // Last, because all transactions share the seal's lock: whoever holds it must not wait for another.
+                Seal.requireOpenUntilCommit(sql);
                 PausePoint.BEFORE_COMMIT.reach();
             }
             return result;

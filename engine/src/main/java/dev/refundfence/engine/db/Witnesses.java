@@ -1,5 +1,6 @@
 package dev.refundfence.engine.db;
 
+import static dev.refundfence.engine.schema.Tables.COMMIT_COUNTERS;
 import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -7,11 +8,12 @@ import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -25,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * accepts such a loss. A <em>check</em> is each instance's periodic search for its witnesses; a successful one grants a <em>lease</em>, the
  * time for which the instance may send and cancel refunds.
  *
- * <p>By default a transaction raises this process's heartbeat, a counter in the table {@code heartbeats}, before it commits. That costs two
- * statements, so the transactions that every refund needs use a row that they write anyway: {@link #rememberTransitionOnCommit} and
- * {@link #rememberSendOnCommit}. Thread-safe.
+ * <p>Each check raises this process's <em>heartbeat</em>. By default a transaction raises one of this process's rows in
+ * {@code commit_counters} before it commits. That costs two statements, so the transactions that every refund needs use a row that they
+ * write anyway: {@link #rememberTransitionOnCommit} and {@link #rememberSendOnCommit}. Thread-safe.
  */
 public final class Witnesses {
 
@@ -46,6 +48,8 @@ public final class Witnesses {
     private final List<String> sendClaimIds = new ArrayList<>();
     // Rows of refund_transitions by id, with their times, because a restored database gives the same ids to new rows.
     private final Map<Long, Instant> transitions = new HashMap<>();
+    private final List<Counter> counters = new ArrayList<>();
+    private final Deque<Counter> idleCounters = new ArrayDeque<>();
     private long epoch;
     private long lastIssuedBeat;
     private long confirmedBeat;
@@ -76,7 +80,7 @@ public final class Witnesses {
 
     /**
      * Once {@code sql} commits, remembers this row of {@code refund_transitions}, which the next check for lost commits looks for. The
-     * transaction then need not raise the heartbeat.
+     * transaction then need not raise a counter.
      */
     public static void rememberTransitionOnCommit(DSLContext sql, long id, Instant at) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -86,7 +90,7 @@ public final class Witnesses {
 
     /**
      * Once {@code sql} commits, remembers the row of {@code refund_attempts} that records a send to the provider. Later sends first check
-     * that the row still exists. The transaction then need not raise the heartbeat.
+     * that the row still exists. The transaction then need not raise a counter.
      */
     public static void rememberSendOnCommit(DSLContext sql, long inEpoch, UUID claimId) {
         Witnesses witnesses = Transactions.of(sql).witnesses();
@@ -125,6 +129,7 @@ public final class Witnesses {
             sendClaimIds.clear();
             transitions.clear();
             confirmedBeat = 0;
+            counters.forEach(counter -> counter.confirmed = 0);
         }
     }
 
@@ -139,7 +144,7 @@ public final class Witnesses {
     }
 
     /**
-     * A condition on {@code database_identity}: the database still has the remembered heartbeat and sends, or is in a later epoch, whose
+     * A condition on {@code database_identity}: the database still has the remembered heartbeat, counters and sends, or is in a later epoch, whose
      * losses an operator has accepted.
      */
     public synchronized Condition noCommitIsLost() {
@@ -153,7 +158,22 @@ public final class Witnesses {
                 DSL.and(
                         DATABASE_IDENTITY.EPOCH.eq(epoch),
                         DSL.coalesce(storedBeat, DSL.inline(0L)).ge(confirmedBeat),
-                        storedSends.eq(sendClaimIds.size())));
+                        storedSends.eq(sendClaimIds.size()),
+                        noCountedCommitIsLost()));
+    }
+
+    private Condition noCountedCommitIsLost() {
+        List<Condition> reached = counters.stream()
+                .filter(counter -> counter.confirmed > 0)
+                .map(counter ->
+                        COMMIT_COUNTERS.SLOT.eq(counter.slot).and(COMMIT_COUNTERS.COMMITS.ge(counter.confirmed)))
+                .toList();
+        return reached.isEmpty()
+                ? DSL.noCondition()
+                : DSL.field(DSL.selectCount()
+                                .from(COMMIT_COUNTERS)
+                                .where(COMMIT_COUNTERS.INSTANCE.eq(instance), DSL.or(reached)))
+                        .eq(reached.size());
     }
 
     /** The heartbeat for the next periodic check of the database. Its beat is higher than any before, committed or not. */
@@ -170,48 +190,66 @@ public final class Witnesses {
         rememberBeat(inEpoch, heartbeat.beat());
     }
 
-    private record BeatInEpoch(long epoch, long beat) {}
+    /** A row of {@code commit_counters}. One transaction at a time uses it, so no commit waits for another. */
+    private static final class Counter {
+        final int slot;
+        // Also rises for a commit that fails. That commit may be stored after all, and must not hide the loss of the next.
+        long issued;
+        long confirmed;
+
+        Counter(int slot) {
+            this.slot = slot;
+        }
+    }
 
     /**
-     * Raises the heartbeat in the transaction of {@code sql}. If the stored counter is below the remembered one, commits were lost. The
-     * counter is then left unchanged, so that the next check notices the loss.
+     * Raises a counter in the transaction of {@code sql}. If the stored value is below the remembered one, commits were lost. Only the
+     * remembered value then rises, so that no later commit hides the loss.
      */
-    void raiseHeartbeat(DSLContext sql) {
-        BeatInEpoch remembered;
-        synchronized (this) {
-            if (!hasStartedLostCommitChecks()) {
-                return;
-            }
-            remembered = new BeatInEpoch(epoch, confirmedBeat);
-        }
-        Field<Long> lockedBeat = DSL.field(DSL.select(HEARTBEATS.BEAT)
-                .from(HEARTBEATS)
-                .where(HEARTBEATS.INSTANCE.eq(instance))
-                .forUpdate());
-        BeatInEpoch stored = sql.select(DATABASE_IDENTITY.EPOCH, lockedBeat)
-                .from(DATABASE_IDENTITY)
-                .fetchOne(row -> new BeatInEpoch(row.value1(), Objects.requireNonNullElse(row.value2(), 0L)));
-        if (stored == null || (stored.epoch <= remembered.epoch && stored.beat < remembered.beat)) {
+    void countCommit(DSLContext sql) {
+        Long storedEpoch = hasStartedLostCommitChecks() ? sql.fetchValue(DATABASE_IDENTITY.EPOCH) : null;
+        if (storedEpoch == null) {
             return;
         }
+        Counter counter;
+        long expected;
         long next;
-        // The next beat is drawn while the heartbeat's row is locked, so that beats rise in the order of their commits.
         synchronized (this) {
-            next = ++lastIssuedBeat;
+            if (idleCounters.isEmpty()) {
+                counters.add(new Counter(counters.size()));
+                idleCounters.add(counters.getLast());
+            }
+            counter = idleCounters.removeFirst();
+            expected = storedEpoch > epoch ? 0 : counter.confirmed;
+            next = ++counter.issued;
         }
-        Inserts.orUpdate(
-                sql,
-                sql.insertInto(HEARTBEATS)
-                        .set(HEARTBEATS.INSTANCE, instance)
-                        .set(HEARTBEATS.BEAT, next)
-                        .set(HEARTBEATS.AT, Instant.EPOCH),
-                HEARTBEATS.BEAT,
-                DSL.greatest(HEARTBEATS.BEAT, DSL.val(next)));
-        Transactions.afterCommit(sql, () -> rememberBeat(stored.epoch, next));
+        Transactions.afterCommit(sql, () -> rememberCount(counter, storedEpoch, next));
+        Transactions.afterRollback(sql, () -> giveBackAfterFailure(counter));
+        sql.execute(
+                "INSERT INTO commit_counters (instance, slot, commits) VALUES (?, ?, ?)"
+                        + " ON DUPLICATE KEY UPDATE commits = IF(commits >= ?, ?, commits)",
+                instance,
+                counter.slot,
+                expected == 0 ? next : 0,
+                expected,
+                next);
+    }
+
+    private synchronized void rememberCount(Counter counter, long inEpoch, long confirmed) {
+        forgetCommitsIfNewEpoch(inEpoch);
+        if (inEpoch == epoch) {
+            counter.confirmed = confirmed;
+        }
+        idleCounters.addFirst(counter);
+    }
+
+    // To the end of the queue, because a broken connection can keep the row locked for a minute.
+    private synchronized void giveBackAfterFailure(Counter counter) {
+        idleCounters.addLast(counter);
     }
 
     // A command such as `verify` never checks for lost commits, so it need not remember its own.
-    private boolean hasStartedLostCommitChecks() {
+    private synchronized boolean hasStartedLostCommitChecks() {
         return lastIssuedBeat > 0;
     }
 

@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
@@ -210,6 +211,8 @@ public final class Admissions implements Claims.RateLimiter {
         for (Round round : rounds) {
             try {
                 admitted.addAll(round.run());
+            } catch (DatabaseSealedException e) {
+                LOG.debug("nothing was admitted for {}: {}", round.name, e.getMessage());
             } catch (DatabaseFailedException | CommitUnknownException e) {
                 // Do not throw: the work that was admitted for other providers is committed, and must still be
                 // returned.

@@ -2,7 +2,7 @@ package dev.refundfence.engine.dispatch;
 
 import dev.refundfence.core.LowerCaseEnum;
 
-/** Why refunds stand still; the first that applies is reported. The first five come from {@code FailoverMonitor.whyCannotSend}, and hold for all providers. */
+/** Why refunds stand still; the first that applies is reported. The first six come from {@code FailoverMonitor.whyCannotSend}, and hold for all providers. */
 public enum StandstillCause implements LowerCaseEnum {
     /** This instance cannot write to the database. Ends by itself when the database is back. */
     DATABASE_UNREACHABLE,
@@ -11,6 +11,8 @@ public enum StandstillCause implements LowerCaseEnum {
      * replaced the one it is connected to, and does not send. Ends when Temporal is back.
      */
     TEMPORAL_UNREACHABLE,
+    /** An operator has sealed the database for a planned move. Ends when an operator unseals it. */
+    DATABASE_SEALED,
     /**
      * The database has restarted, and other instances must first check that it lost none of their commits. Ends by
      * itself, usually within 20 seconds.

@@ -9,6 +9,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.ReplicationGroup;
+import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.db.Witnesses.Heartbeat;
 import dev.refundfence.engine.failover.FailoverMonitor.State;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Set;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,8 @@ final class DatabaseIdentityRow {
      * seven days at Adyen.
      */
     private static final Duration MERGE_LOSSES_WITHIN = Duration.ofDays(30);
+
+    private static final Condition HAS_NOT_ENDED = HEARTBEATS.GONE.isFalse().and(HEARTBEATS.AT.gt(Instant.EPOCH));
 
     final DatabaseIdentityRecord row;
     final String server;
@@ -72,20 +76,27 @@ final class DatabaseIdentityRow {
                 sql.selectFrom(DATABASE_IDENTITY).forUpdate().fetchSingle());
     }
 
+    /** Reads the row without a lock. Null if no instance has checked the database yet. */
+    static @Nullable DatabaseIdentityRow read(DSLContext sql) {
+        DatabaseIdentityRecord row = sql.selectFrom(DATABASE_IDENTITY).fetchOne();
+        return row == null
+                ? null
+                : new DatabaseIdentityRow(
+                        sql, server(sql), ReplicationGroup.read(sql).id(), row);
+    }
+
     /** Reads the row without a lock. Null if an operator must first judge a possible loss of commits, or the server or group changed. */
     static @Nullable DatabaseIdentityRow readIfUnchanged(DSLContext sql) {
-        String server = server(sql);
-        String group = ReplicationGroup.read(sql).id();
-        DatabaseIdentityRecord row = sql.selectFrom(DATABASE_IDENTITY).fetchOne();
-        return row != null
-                        && !row.getUnadopted()
-                        && server.equals(row.getServer())
-                        && Objects.equals(group, row.getServerGroup())
-                ? new DatabaseIdentityRow(sql, server, group, row)
+        DatabaseIdentityRow identity = read(sql);
+        return identity != null
+                        && !identity.row.getUnadopted()
+                        && identity.server.equals(identity.row.getServer())
+                        && Objects.equals(identity.group, identity.row.getServerGroup())
+                ? identity
                 : null;
     }
 
-    private static String server(DSLContext sql) {
+    static String server(DSLContext sql) {
         return "" + sql.fetchValue("SELECT " + Witnesses.SERVER_NAME_SQL);
     }
 
@@ -96,6 +107,9 @@ final class DatabaseIdentityRow {
         if (!row.getUnadopted()) {
             return State.INTACT;
         }
+        if (row.getServerChangedAt() != null) {
+            return State.ON_ANOTHER_SERVER;
+        }
         return row.getHeartbeatGapFrom() == null ? State.UNADOPTED : State.RESTORE_SUSPECTED;
     }
 
@@ -103,10 +117,10 @@ final class DatabaseIdentityRow {
      * Describes this database for the record that Temporal keeps of it. While commits may be lost, its count of bank transfers to customers
      * does not fall below the previous check's, {@code bankTransfersSeen}, so that lost transfers can still be counted.
      */
-    NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen) {
+    NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen, Seal seal) {
         long transfers = Math.max(countBankTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
         return new NamespaceBinding(
-                describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false);
+                describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false, seal.token());
     }
 
     static int countBankTransfers(DSLContext sql) {
@@ -144,10 +158,16 @@ final class DatabaseIdentityRow {
      */
     @Nullable
     PossibleLoss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
-        Set<String> self = Set.of(heartbeat.instance());
         if (!isOnRecordedServer()) {
-            return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", self);
+            return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", Set.of(heartbeat.instance()));
         }
+        return findMissingCommit(witnesses, heartbeat, owner);
+    }
+
+    /** Like {@link #findLoss}, whatever the server's name. */
+    @Nullable
+    PossibleLoss findMissingCommit(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
+        Set<String> self = Set.of(heartbeat.instance());
         if (!heartbeat.areTransitionsStoredOrLossAccepted(sql, row.getEpoch())
                 || !sql.fetchExists(DATABASE_IDENTITY, witnesses.noCommitIsLost())) {
             return new PossibleLoss("it lacks a commit that this instance has made", self);
@@ -163,21 +183,60 @@ final class DatabaseIdentityRow {
         return sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(owner.instance()), HEARTBEATS.BEAT.ge(owner.beat()));
     }
 
-    /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap. */
+    /**
+     * Whether the database is on another server than the recorded one, and this instance has worked on that one. A backup that is marked
+     * as restored names a server on which no instance has worked.
+     */
+    boolean hasMovedUnder(String instance) {
+        return state() == State.INTACT
+                && !isOnRecordedServer()
+                && sql.fetchExists(HEARTBEATS, HEARTBEATS.INSTANCE.eq(instance), HEARTBEATS.SERVER.eq(row.getServer()));
+    }
+
+    /** Stops all sends while the instances look for their commits on the present server. The times of an earlier loss are left alone. */
+    void recordServerChangeAndStopSends(String instance) {
+        row.setUnadopted(true);
+        row.setServerChangedAt(DatabaseClock.read(sql));
+        row.setCheckedUntil(lastSurvivingHeartbeat(Set.of(instance)));
+        recordPresentServer();
+    }
+
+    /** Whether each instance besides {@code self} has ended, or has looked for its commits on this server within the last lease. */
+    boolean haveAllInstancesCheckedThisServer(String self, Duration lease) {
+        return !sql.fetchExists(
+                HEARTBEATS,
+                HAS_NOT_ENDED,
+                HEARTBEATS.INSTANCE.ne(self),
+                HEARTBEATS
+                        .SERVER
+                        .isDistinctFrom(server)
+                        .or(HEARTBEATS.AT.lt(DatabaseClock.read(sql).minus(lease))));
+    }
+
+    /** Whether the server changed more than a lease ago, and an instance that may know of a lost commit has not checked it. */
+    boolean hasInstanceStayedAway(String self, Duration lease) {
+        return row.getServerChangedAt().plus(lease).isBefore(DatabaseClock.read(sql))
+                && !haveAllInstancesCheckedThisServer(self, lease);
+    }
+
+    /** Stops all sends until an operator accepts the loss of commits. This replaces an open question about a heartbeat gap or a new server. */
     void recordLossAndStopSends(PossibleLoss loss, Duration lease) {
-        // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other
-        // instances' heartbeats are only a fallback, because they may have been written after the loss.
-        Instant from = sql.fetchValue(DSL.select(DSL.coalesce(
-                        DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(loss.instances()), HEARTBEATS.CHECKED_AT)),
+        recordLossFrom(state() == State.INTACT ? lastSurvivingHeartbeat(loss.instances()) : row.getCheckedUntil());
+        recordCancelsLostUntil(lease);
+    }
+
+    // The lost period starts at the last surviving heartbeat of the instances whose commits are lost. Other instances'
+    // heartbeats are only a fallback, because they may have been written after the loss.
+    private @Nullable Instant lastSurvivingHeartbeat(Set<String> instances) {
+        return sql.fetchValue(DSL.select(DSL.coalesce(
+                        DSL.min(DSL.when(HEARTBEATS.INSTANCE.in(instances), HEARTBEATS.CHECKED_AT)),
                         DSL.max(HEARTBEATS.CHECKED_AT)))
                 .from(HEARTBEATS));
-        recordLossFrom(row.getHeartbeatGapFrom() == null ? from : row.getCheckedUntil());
-        recordCancelsLostUntil(lease);
     }
 
     private void recordLossFrom(@Nullable Instant from) {
         row.setUnadopted(true);
-        clearHeartbeatGap();
+        clearOpenQuestion();
         Instant now = DatabaseClock.read(sql);
         // Keep the start of a recent earlier loss, so that refunds which may have been sent in that period are still
         // treated as possibly sent.
@@ -190,7 +249,8 @@ final class DatabaseIdentityRow {
         }
     }
 
-    private void clearHeartbeatGap() {
+    private void clearOpenQuestion() {
+        row.setServerChangedAt(null);
         row.setHeartbeatGapFrom(null);
         row.setHeartbeatGapUntil(null);
         row.setCheckedUntil(null);
@@ -219,7 +279,10 @@ final class DatabaseIdentityRow {
 
     /** Records that cancels may be lost until {@code lease} from now: for that long, an instance on the old database can confirm them. */
     void recordCancelsLostUntil(Duration lease) {
-        row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
+        // A change of server that turns out to be harmless must leave the times of an earlier loss as they are.
+        if (state() != State.ON_ANOTHER_SERVER) {
+            row.setCancelsLostUntil(DatabaseClock.read(sql).plus(lease));
+        }
     }
 
     /** Records that an operator has accepted the loss. Open refunds are then treated as possibly sent, as a send's record may be lost. */
@@ -240,7 +303,7 @@ final class DatabaseIdentityRow {
 
     void allowSends() {
         row.setUnadopted(false);
-        clearHeartbeatGap();
+        clearOpenQuestion();
         save();
     }
 
@@ -254,14 +317,29 @@ final class DatabaseIdentityRow {
 
     void writeHeartbeat(Heartbeat heartbeat, boolean temporalWorks) {
         sql.execute(
-                "INSERT INTO heartbeats (instance, beat, at, checked_at) VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL))"
+                "INSERT INTO heartbeats (instance, beat, at, checked_at, server)"
+                        + " VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL), ?)"
                         + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
-                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE",
+                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE, server = ?",
                 heartbeat.instance(),
                 heartbeat.beat(),
                 temporalWorks,
+                server,
                 heartbeat.beat(),
-                temporalWorks);
+                temporalWorks,
+                server);
+    }
+
+    /**
+     * Dates the last heartbeat of each instance that has not ended to now. A seal shows that none of their commits is lost, so neither the
+     * time under it nor the start of the new server raises a question.
+     */
+    void renewHeartbeatsAfterSeal() {
+        sql.update(HEARTBEATS)
+                .set(HEARTBEATS.AT, DatabaseClock.NOW)
+                .set(HEARTBEATS.CHECKED_AT, DatabaseClock.NOW)
+                .where(HAS_NOT_ENDED)
+                .execute();
     }
 
     void markInstanceGone(String instance) {

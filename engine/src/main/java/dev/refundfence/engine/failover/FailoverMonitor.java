@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.db.Witnesses.Heartbeat;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Set;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,10 +55,11 @@ public final class FailoverMonitor {
     private static final String TRANSFER_NOT_COUNTED_MESSAGE =
             "the transfer is stored, but Temporal has not counted it, so a failover could lose it unnoticed: repeat the request";
 
-    private final Transactions transactions;
+    final Transactions transactions;
+    final NamespaceBinding.BindingStore bindingStore;
+    final Settings settings;
+
     private final Witnesses witnesses;
-    private final NamespaceBinding.BindingStore bindingStore;
-    private final Settings settings;
 
     private @Nullable InstanceHeartbeats lastHeartbeats;
     private @Nullable NamespaceBinding lastBinding;
@@ -102,6 +105,15 @@ public final class FailoverMonitor {
 
     public enum State {
         INTACT,
+        /** Nothing is written until an operator unseals the database ({@link PlannedMove}). */
+        SEALED,
+        /** The database is sealed, but Temporal does not hold its token: this is the old server after a move, or a backup. */
+        SEAL_USED,
+        /**
+         * The server has changed without a seal, and no instance misses a commit so far. Nothing is sent until an operator adopts the
+         * database, which leaves no refund in doubt once all instances have checked it.
+         */
+        ON_ANOTHER_SERVER,
         /** Nothing is sent until an operator says that no backup was restored, or accepts the database as restored. */
         RESTORE_SUSPECTED,
         /** Commits may be lost, and nothing is sent until an operator accepts the database as it is. */
@@ -120,7 +132,11 @@ public final class FailoverMonitor {
 
         /** Whether this process may go on using the database. */
         public boolean isUsable() {
-            return state == State.INTACT || state == State.RESTORE_SUSPECTED || state == State.UNADOPTED;
+            return state != State.OTHER_TABLES && state != State.REPLACED && state != State.ORIGINAL_IN_USE;
+        }
+
+        boolean isSealed() {
+            return state == State.SEALED || state == State.SEAL_USED;
         }
     }
 
@@ -138,6 +154,9 @@ public final class FailoverMonitor {
     public synchronized CheckResult check() {
         long started = System.nanoTime();
         witnesses.startRequiringLease(this::publishBankTransferCount);
+        if (transactions.hasMetSeal()) {
+            transactions.replaceConnections();
+        }
         NamespaceBinding before = lastBinding;
         NamespaceBinding.VersionedBinding entry;
         try {
@@ -149,17 +168,18 @@ public final class FailoverMonitor {
         CheckResult found = checkDatabase(entry);
         NamespaceBinding owner = entry.owner();
         boolean temporalLostBinding = owner == null && before != null;
-        if (!found.isUsable()) {
+        if (!found.isUsable() || found.isSealed()) {
             witnesses.renewLease(started, Duration.ZERO);
             return found;
         }
         NamespaceBinding ours = found.ours();
-        if (found.state() == State.UNADOPTED && owner != null) {
+        if ((found.state() == State.UNADOPTED || found.state() == State.ON_ANOTHER_SERVER) && owner != null) {
             askIfOriginalDatabaseIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
-        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch()) {
+        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch() || !Objects.equals(owner.seal(), ours.seal())) {
             // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for
             // the next check, which gives the instances on the new primary time to write that record again.
+            // After a move, no lease is renewed until the seal's token has left that record: a backup shows the token for ever.
             if (replaceBinding(entry, ours) && !temporalLostBinding) {
                 witnesses.renewLease(started, settings.lease());
             }
@@ -214,34 +234,42 @@ public final class FailoverMonitor {
         InstanceHeartbeats others = compared.others();
         whyDatabaseBlocksSends = switch (found.state()) {
             case INTACT -> others.isRestartWaitOver() ? null : StandstillCause.DATABASE_RESTARTED;
+            case SEALED, SEAL_USED -> StandstillCause.DATABASE_SEALED;
             case RESTORE_SUSPECTED -> StandstillCause.RESTORE_QUESTION_OPEN;
-            case UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> StandstillCause.DATABASE_NOT_ADOPTED;
+            case ON_ANOTHER_SERVER, UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> StandstillCause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isUsable()) {
             return found;
         }
-        lastHeartbeats = others;
         lastBinding = entry == null ? lastBinding : entry.owner();
-        witnesses.rememberCommitted(heartbeat, found.ours().epoch());
-        if (entry != null && others.isRestartWaitOver()) {
-            witnesses.markRestartChecked(others.serverStart());
+        if (!found.isSealed()) {
+            lastHeartbeats = others;
+            witnesses.rememberCommitted(heartbeat, found.ours().epoch());
+            if (entry != null && others.isRestartWaitOver()) {
+                witnesses.markRestartChecked(others.serverStart());
+            }
+            bankTransfersSeen = found.ours().transfers();
         }
-        bankTransfersSeen = found.ours().transfers();
-        stillInUseAnswerCount =
-                found.state() == State.UNADOPTED ? stillInUseAnswerCount + (compared.answeredElsewhere() ? 1 : 0) : 0;
+        boolean mayBeCopy = found.state() == State.UNADOPTED || found.state() == State.SEAL_USED;
+        stillInUseAnswerCount = mayBeCopy ? stillInUseAnswerCount + (compared.answeredElsewhere() ? 1 : 0) : 0;
         return stillInUseAnswerCount < ANSWERS_PROVING_ORIGINAL_IN_USE
                 ? found
                 : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
     }
 
-    /** {@code answeredElsewhere}: whether an instance answered "still in use" in Temporal, with a heartbeat that this database lacks. */
+    /** {@code answeredElsewhere}: whether an instance has just written Temporal's record, with a heartbeat that this database lacks. */
     private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
 
     private TransactionResult<Comparison> checkAndWriteHeartbeat(
             DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
         Transactions.skipLostCommitCounter(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
+        // The seal is read first, so that nothing below is from before an unsealing.
+        Seal seal = Seal.read(sql);
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
+        if (seal.isSealed()) {
+            return TransactionResult.rollBack(compareSealed(sql, seal, entry, heartbeat, others));
+        }
         PossibleLoss lossAtRestart = others.possibleLossAtRestart(
                 entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
         Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
@@ -253,7 +281,7 @@ public final class FailoverMonitor {
         if (identity == null || !nothingHasChanged) {
             identity = DatabaseIdentityRow.lock(sql);
         }
-        NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen);
+        NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen, seal);
         if (owner != null && !owner.tables().equals(ours.tables())) {
             return TransactionResult.rollBack(
                     new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others, false));
@@ -264,11 +292,20 @@ public final class FailoverMonitor {
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
         if (!nothingHasChanged) {
-            recordLossGapOrNewServer(
-                    sql,
-                    identity,
-                    lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart,
-                    gapStart);
+            boolean areAllWitnessesKnown = lossAtRestart == null && gapStart == null && (entry == null || owner != null);
+            if (areAllWitnessesKnown
+                    && identity.hasMovedUnder(heartbeat.instance())
+                    && identity.findMissingCommit(witnesses, heartbeat, owner) == null) {
+                identity.recordServerChangeAndStopSends(heartbeat.instance());
+            }
+            PossibleLoss loss = lossAtRestart == null ? identity.findLoss(witnesses, heartbeat, owner) : lossAtRestart;
+            if (loss == null
+                    && identity.state() == State.ON_ANOTHER_SERVER
+                    && (!areAllWitnessesKnown
+                            || identity.hasInstanceStayedAway(heartbeat.instance(), settings.lease()))) {
+                loss = new PossibleLoss("it is on another server, and a witness of its commits is gone", Set.of());
+            }
+            recordLossGapOrNewServer(sql, identity, loss, gapStart);
             if (identity.state() == State.UNADOPTED && owner != null && !owner.challenged()) {
                 identity.recordCancelsLostUntil(settings.lease());
             }
@@ -280,10 +317,35 @@ public final class FailoverMonitor {
                 && !owner.challenged()
                 && !identity.containsHeartbeatOf(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
-        others.markSilentInstancesGone(sql);
+        if (identity.state() != State.ON_ANOTHER_SERVER) {
+            others.markSilentInstancesGone(sql);
+        }
         var found = new CheckResult(
-                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen), owner);
+                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal), owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
+    }
+
+    // Looks for no loss, because another server and a long time without heartbeats are what a seal is for.
+    private Comparison compareSealed(
+            DSLContext sql,
+            Seal seal,
+            NamespaceBinding.@Nullable VersionedBinding entry,
+            Heartbeat heartbeat,
+            InstanceHeartbeats others) {
+        DatabaseIdentityRow identity = Objects.requireNonNull(DatabaseIdentityRow.read(sql));
+        NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen, seal);
+        NamespaceBinding owner = entry == null ? null : entry.owner();
+        State state;
+        if (owner == null) {
+            state = entry == null ? State.SEALED : State.SEAL_USED;
+        } else if (!owner.tables().equals(ours.tables())) {
+            state = State.OTHER_TABLES;
+        } else {
+            state = Objects.equals(owner.seal(), seal.token()) ? State.SEALED : State.SEAL_USED;
+        }
+        boolean answeredElsewhere =
+                owner != null && lastBinding != null && !owner.equals(lastBinding) && !identity.containsHeartbeatOf(owner);
+        return new Comparison(new CheckResult(state, ours, owner), others, answeredElsewhere);
     }
 
     private void recordLossGapOrNewServer(
@@ -335,7 +397,8 @@ public final class FailoverMonitor {
             for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
                 // Repeat until our own heartbeat reaches Temporal: another instance's may be older than this process's
                 // last commit.
-                if (check().ours().equals(lastBinding)) {
+                CheckResult found = check();
+                if (found.isSealed() || found.ours().equals(lastBinding)) {
                     break;
                 }
             }
@@ -346,6 +409,9 @@ public final class FailoverMonitor {
 
     private void endLeaseAndMarkGone() {
         witnesses.renewLease(System.nanoTime(), Duration.ZERO);
+        if (isSealed()) {
+            return;
+        }
         Heartbeat last = witnesses.nextHeartbeat();
         transactions.writeHousekeeping(sql -> {
             // Other instances take "gone" to mean that the database has all of this instance's commits, so check that
@@ -374,6 +440,17 @@ public final class FailoverMonitor {
     /** Whether a recent check lets this process send and cancel. */
     public boolean holdsLease() {
         return witnesses.maySendAndCancel();
+    }
+
+    /** Whether the last check found the database sealed for a planned move. Reads only memory. */
+    public boolean isSealed() {
+        return whyDatabaseBlocksSends == StandstillCause.DATABASE_SEALED;
+    }
+
+    /** Whether the database is in the state {@link State#ON_ANOTHER_SERVER}. */
+    public boolean isOnAnotherServer() {
+        return transactions.read(
+                sql -> sql.fetchExists(DATABASE_IDENTITY, DATABASE_IDENTITY.SERVER_CHANGED_AT.isNotNull()));
     }
 
     /** Whether sends wait for an operator, who must accept a possible loss of commits or answer the {@link #restoreQuestion}. */
@@ -427,10 +504,13 @@ public final class FailoverMonitor {
 
     /**
      * Accepts a database that may have lost commits: records it in Temporal as the one in use, treats its open refunds as possibly sent,
-     * and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set.
+     * and lifts the pauses that {@link #pauseSendsIfDatabaseAwaitsOperator} has set. In the state {@link State#ON_ANOTHER_SERVER} nothing
+     * is lost, so no refund is treated as possibly sent. The operator vouches that the old server takes no more writes.
      *
      * @param transfersChecked whether the operator says that every bank transfer on the bank's statement is recorded
-     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED} or {@link State#RESTORE_SUSPECTED}
+     * @return the state before; nothing is adopted unless that is {@link State#UNADOPTED}, {@link State#RESTORE_SUSPECTED} or
+     *     {@link State#ON_ANOTHER_SERVER}
+     * @throws MoveRefusedException while instances may still come to check the other server
      * @throws TransfersLostException if the database has fewer bank transfers than were counted before, or {@code transfersChecked} is
      *     false
      */
@@ -438,6 +518,13 @@ public final class FailoverMonitor {
         for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
             NamespaceBinding.VersionedBinding entry = bindingStore.read();
             CheckResult found = checkDatabase(entry);
+            if (found.state() == State.ON_ANOTHER_SERVER) {
+                if (adoptCompleteCopy(entry, found.ours(), by)) {
+                    whyDatabaseBlocksSends = null;
+                    return found.state();
+                }
+                continue;
+            }
             if (found.state() != State.UNADOPTED && found.state() != State.RESTORE_SUSPECTED) {
                 return found.state();
             }
@@ -451,7 +538,7 @@ public final class FailoverMonitor {
             NamespaceBinding ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             NamespaceBinding next = new NamespaceBinding(
-                    ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false);
+                    ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false, null);
             // Write Temporal's record first. Then instances on another server stop sending before the time that this
             // database records as the end of the lost period.
             if (replaceBinding(entry, next) && transactions.run(sql -> storeAdoptionAndResumeSends(sql, next, by))) {
@@ -460,6 +547,23 @@ public final class FailoverMonitor {
             }
         }
         throw new NamespaceBinding.UnavailableException("the record of the namespace's database keeps changing", null);
+    }
+
+    /** Returns false if Temporal's record or the database has changed since the check that gave {@code ours}. */
+    private boolean adoptCompleteCopy(NamespaceBinding.VersionedBinding entry, NamespaceBinding ours, AuditInfo by) {
+        if (!transactions.read(sql -> Objects.requireNonNull(DatabaseIdentityRow.read(sql))
+                .haveAllInstancesCheckedThisServer(ours.instance(), settings.lease()))) {
+            throw new MoveRefusedException("the database is on another server, and instances are still looking for their"
+                    + " commits there: repeat this in " + settings.lease().toSeconds() + " seconds");
+        }
+        return replaceBinding(entry, ours)
+                && transactions.run(sql -> {
+                    DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                    var decision = new Action(by.operator(), Kind.ADOPT_DATABASE, null, "no commit is lost", by.reason());
+                    return identity.state() == State.ON_ANOTHER_SERVER && identity.server.equals(ours.server())
+                            ? auditAndResumeSends(sql, identity, decision, by)
+                            : TransactionResult.rollBack(false);
+                });
     }
 
     private void requireNoTransferLost(long known, boolean checked) {

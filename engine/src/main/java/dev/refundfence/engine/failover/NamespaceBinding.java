@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  *     is lost
  * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
  *     An instance of the recorded database must answer with a new heartbeat before it sends again
+ * @param seal the token with which that database is sealed or being sealed for a planned move; null if there is none
  */
 public record NamespaceBinding(
-        String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {
+        String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged, @Nullable String seal) {
 
     /** Implementations are thread-safe, and throw {@link UnavailableException} if the record cannot be read or written. */
     public interface BindingStore {
@@ -27,6 +28,12 @@ public record NamespaceBinding(
 
         /** Writes the record unless it has changed since {@code read}. Returns true only if it was written. */
         boolean replace(VersionedBinding read, NamespaceBinding owner);
+
+        /**
+         * Records for ever that {@code opener} opens the seal with this token, unless another database has. Returns the first opener, however
+         * many calls race.
+         */
+        NamespaceBinding useSeal(String token, NamespaceBinding opener);
     }
 
     /** {@code owner} is null if Temporal has no record; {@code version} is for compare-and-set. */
@@ -42,7 +49,7 @@ public record NamespaceBinding(
     }
 
     NamespaceBinding withChallenge(long knownTransfers) {
-        return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true);
+        return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal);
     }
 
     /** Names the schema and the server, for messages. */

@@ -6,6 +6,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
@@ -214,6 +215,7 @@ public final class Claims {
     }
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
+        Seal.refuseWhileSealing(refund.sql);
         RefundJobsRecord row = refund.row;
         Fence expired = refund.currentFence();
         var granted = new Fence(row.getId(), new Attempt(row.getAttempt() + 1), claimId);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, support refunds 30.00 in Adyen's dashboard, and a failover loses that webhook. Adyen will not repeat it, and cannot be
  * asked, so the caller's request for the same 30.00 would be paid too. So when operators accept a database that may have lost commits, a
  * gap opens at every provider. To close it, one operator proposes {@code accept_gap} and another approves that through
- * {@link Resolutions}. A settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is
+ * {@link Resolutions}. Both also vouch that the callers have repeated the requests that may be lost. A settlement file cannot close it, because one operator uploads those, and one may be missing. Every method is
  * idempotent. Thread-safe.
  */
 public final class WebhookGaps {
@@ -181,6 +181,7 @@ public final class WebhookGaps {
             return GAP_CHANGED;
         }
         closed.setClosedEpoch(gap.version());
+        closed.setClosedAt(DatabaseClock.read(sql));
         closed.update();
         proposal.markApplied(approver, DatabaseClock.read(sql));
         writeAuditLog(sql, row, Kind.APPROVE_RESOLUTION, approver, row.getReason());

@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.Witnesses;
+import dev.refundfence.engine.schema.tables.records.ClosedWebhookGapsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
@@ -14,6 +15,7 @@ import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * doubt</em> while the provider may have got a send of it whose record is lost. The schema's comments on {@code database_identity} and
  * {@code closed_webhook_gaps} explain the other fields; see also docs/explanation/failover.md.
  *
+ * @param webhookGapClosedAt when operators closed the gap of {@code webhookGapClosedEpoch}; null if that is unknown, or none was closed
  * @param paymentIdCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
 public record LostCommits(
@@ -35,7 +38,7 @@ public record LostCommits(
         long epoch,
         long epochBeforeLoss,
         long webhookGapClosedEpoch,
-
+        @Nullable Instant webhookGapClosedAt,
         @Nullable Instant lostFrom,
         @Nullable Instant lostUntil,
         @Nullable Instant cancelsLostUntil,
@@ -100,26 +103,25 @@ public record LostCommits(
         if (row == null) {
             // A new database, which no instance has checked yet.
             return new LostCommits(
-                    lossCheck(witnesses, sql.fetchValue(SERVER_START)), false, 0, 0, 0, null, null, null, null, null);
+                    lossCheck(witnesses, sql.fetchValue(SERVER_START)), false, 0, 0, 0, null, null, null, null, null, null);
         }
         boolean awaitsAdoption = row.get(DATABASE_IDENTITY.UNADOPTED);
         Instant lostUntil = row.get(DATABASE_IDENTITY.LOST_UNTIL);
+        ClosedWebhookGapsRecord closedGap = lostUntil == null
+                ? null
+                : sql.fetchOne(CLOSED_WEBHOOK_GAPS, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(payment.getProvider()));
         return new LostCommits(
                 awaitsAdoption || !row.get(isIntact) ? LossCheck.FAILED : lossCheck(witnesses, row.get(SERVER_START)),
                 awaitsAdoption,
                 row.get(DATABASE_IDENTITY.EPOCH),
                 row.get(DATABASE_IDENTITY.EPOCH_BEFORE_LOSS),
-                lostUntil == null ? 0 : readWebhookGapClosedEpoch(sql, payment.getProvider()),
+                closedGap == null ? 0 : closedGap.getClosedEpoch(),
+                closedGap == null ? null : closedGap.getClosedAt(),
                 row.get(DATABASE_IDENTITY.LOST_FROM),
                 lostUntil,
                 row.get(DATABASE_IDENTITY.CANCELS_LOST_UNTIL),
                 row.get(DATABASE_IDENTITY.DOUBT_UNTIL),
                 payment.getIdCorrectedAt());
-    }
-
-    private static long readWebhookGapClosedEpoch(DSLContext sql, String provider) {
-        return Objects.requireNonNullElse(
-                sql.fetchValue(CLOSED_WEBHOOK_GAPS.CLOSED_EPOCH, CLOSED_WEBHOOK_GAPS.PROVIDER.eq(provider)), 0L);
     }
 
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
@@ -137,7 +139,7 @@ public record LostCommits(
     public DatabaseTrust trust(RefundJobsRecord job, Supplier<@Nullable Instant> keySentAt, Instant now) {
         // Until an operator adopts this database, instances that still use the old database server may be sending, so
         // the doubt lasts to now.
-        FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true) : findDoubt(job);
+        FailoverDoubt doubt = awaitsAdoption ? new FailoverDoubt(lostFrom, now, true, true) : findDoubt(job);
         if (lostUntil == null) {
             return new DatabaseTrust(check, false, doubt, null, null);
         }
@@ -173,7 +175,19 @@ public record LostCommits(
         return new FailoverDoubt(
                 lostFrom,
                 lostUntil,
-                (wasAcceptedBeforeLoss(job) || mayLostSendHaveUsedOldPaymentId()) && !job.getCancelRequested());
+                (wasAcceptedBeforeLoss(job) || mayLostSendHaveUsedOldPaymentId()) && !job.getCancelRequested(),
+                !wasRequestedAfterCallersRepeats(job));
+    }
+
+    // The operators who close the webhook gap vouch that the callers have repeated their lost requests. A batch's line
+    // was requested by its upload, however late it is accepted.
+    private boolean wasRequestedAfterCallersRepeats(RefundJobsRecord job) {
+        Instant closedAt = webhookGapClosedAt;
+        return closedAt != null
+                && webhookGapClosedEpoch >= epoch
+                && Stream.of(job.getCreatedAt(), job.getUploadedAt(), job.getFirstAskedAt())
+                        .filter(Objects::nonNull)
+                        .allMatch(closedAt::isBefore);
     }
 
     // Example: a send whose record is lost has refunded payment pi_12, and the caller then corrects the payment's id to

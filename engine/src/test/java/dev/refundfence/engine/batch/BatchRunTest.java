@@ -14,7 +14,6 @@ import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.WAITING;
-import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -97,11 +96,10 @@ class BatchRunTest {
         store.watch().check();
         Fence single = store.held();
         shop.approved(List.of(line("line", store.payment(), 100L)));
-        long beatBefore =
-                store.transactions.read(sql -> sql.fetchSingle(HEARTBEATS).getBeat());
+        long before = store.rows.countedCommits();
 
         shop.runner().advanceStartedBatches();
-        store.rows.execute("UPDATE heartbeats SET beat = " + beatBefore);
+        store.rows.execute("UPDATE commit_counters SET commits = " + before);
 
         assertThat(store.begin(single, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
     }

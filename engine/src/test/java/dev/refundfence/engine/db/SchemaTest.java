@@ -195,6 +195,10 @@ class SchemaTest {
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
             old.asOwner("DROP TABLE waiting_files");
+            old.asOwner("DROP TABLE commit_counters, database_seal");
+            old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at");
+            old.asOwner("ALTER TABLE heartbeats DROP COLUMN server");
+            old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");
             old.asOwner("""
                     INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, totals, needs_approval,
                         digest, created_at, changed_by, changed_at)

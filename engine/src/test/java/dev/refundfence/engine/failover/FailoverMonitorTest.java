@@ -141,7 +141,7 @@ class FailoverMonitorTest {
     void old_primary_is_refused_once_another_server_is_adopted() {
         Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
         registry.replace(
-                registry.read(), new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false));
+                registry.read(), new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false, null));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
@@ -188,7 +188,7 @@ class FailoverMonitorTest {
 
     private void originalBeats(long beat) {
         registry.replace(
-                registry.read(), new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false));
+                registry.read(), new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false, null));
     }
 
     @Test
@@ -300,7 +300,7 @@ class FailoverMonitorTest {
         String caller = StoreFixture.request(payment, 1).key().caller().value();
         RefundKey cancelled = store.rows.key(store.accepted());
         store.cancels.cancel(cancelled);
-        Object before = store.transactions.read(sql -> sql.fetchValue("SELECT beat FROM heartbeats"));
+        long before = store.rows.countedCommits();
         var controls = new ProviderControls(store.transactions);
         switch (commit) {
             case "cancel" -> cancel();
@@ -314,7 +314,7 @@ class FailoverMonitorTest {
             case "registration" -> store.payment();
             default -> store.transactions.write(sql -> StoreFixture.recount(sql, caller, payment));
         }
-        store.rows.execute("UPDATE heartbeats SET beat = " + before);
+        store.rows.execute("UPDATE commit_counters SET commits = " + before);
 
         controls.change("third", Change.PAUSE, ADA);
 
@@ -329,7 +329,7 @@ class FailoverMonitorTest {
         other.adopt(ADA, true);
         new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
         store.rows.execute(
-                REWIND + " WHERE instance = '" + store.transactions.witnesses().instance() + "'");
+                "UPDATE commit_counters SET commits = commits - 1 WHERE instance = '" + store.transactions.witnesses().instance() + "'");
 
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
     }
@@ -388,7 +388,7 @@ class FailoverMonitorTest {
     @Test
     void loss_begins_before_the_heartbeats_that_others_have_made_since() {
         store.rows.execute(REWIND + ", checked_at = '2000-01-01'");
-        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE)");
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE, NULL)");
 
         watch.check();
 

@@ -522,6 +522,8 @@ class LostCommitsTest {
         ProviderContract blind = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);
         var calls = new FencedCalls(store.transactions, any -> blind, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
         Fence fence = store.claimed(story.equals("accepted before") ? older : store.accepted());
+        // WebhookGapTest has the refunds from after the closing of the gap.
+        store.rows.execute("UPDATE closed_webhook_gaps SET closed_at = UTC_TIMESTAMP(6)");
 
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
 

@@ -101,11 +101,11 @@ class ApprovalDecisionsTest {
     void repeated_rejection_is_witnessed_because_the_first_commit_may_have_gone_unconfirmed() {
         approvals.reject(shown, "no", "bob");
         store.watch().check();
-        long before = store.rows.heartbeat();
+        long before = store.rows.countedCommits();
 
         assertThat(approvals.reject(shown, "no", "bob")).isEqualTo("rejected");
 
-        assertThat(store.rows.heartbeat()).isGreaterThan(before);
+        assertThat(store.rows.countedCommits()).isGreaterThan(before);
     }
 
     @Test

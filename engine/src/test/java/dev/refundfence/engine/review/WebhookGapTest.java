@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After an adoption, money leaves a provider that cannot be read only when its webhook gap is closed. Its keys live for a day. */
 @Tag("service")
@@ -107,11 +109,47 @@ class WebhookGapTest {
     }
 
     @Test
-    void accepting_the_gap_spares_no_refund_its_review_once_the_lost_keys_have_expired() {
+    void once_the_lost_keys_have_expired_only_refunds_from_after_the_closing_of_the_gap_are_spared_the_review() {
+        failOver("240 HOUR");
+        long mayRepeatLostRequest = store.accepted();
+
+        store.acceptGaps();
+
+        assertThat(send(mayRepeatLostRequest)).isEqualTo("lost_commits");
+        assertThat(send(store.accepted())).isEqualTo("begun");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE refund_jobs SET uploaded_at = created_at - INTERVAL 1 HOUR",
+                "UPDATE refund_jobs SET first_asked_at = created_at - INTERVAL 1 HOUR",
+                "UPDATE payments SET id_corrected_at = UTC_TIMESTAMP(6)",
+                "UPDATE closed_webhook_gaps SET closed_at = NULL"
+            })
+    void review_stays_for_a_line_from_before_the_closing_a_corrected_payment_and_a_gap_that_an_old_version_closed(
+            String fact) {
         store.payment();
         failOver("240 HOUR");
         store.acceptGaps();
-        assertThat(send(store.accepted())).isEqualTo("lost_commits");
+        long job = store.accepted();
+
+        store.asOwner(fact);
+
+        assertThat(send(job)).isEqualTo("lost_commits");
+    }
+
+    @Test
+    void closing_the_first_gap_vouches_for_no_request_of_a_second_loss() {
+        store.payment();
+        failOver("240 HOUR");
+        store.acceptGaps();
+        failOver("3 HOUR");
+        long mayRepeatLostRequest = store.accepted();
+
+        store.acceptGaps();
+
+        assertThat(send(mayRepeatLostRequest)).isEqualTo("lost_commits");
     }
 
     @Test

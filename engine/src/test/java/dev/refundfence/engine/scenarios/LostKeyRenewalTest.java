@@ -279,6 +279,8 @@ class LostKeyRenewalTest {
         restore();
         passes("8 DAY");
         job = store.accepted("order");
+        // The refund is from before the closing of the gap, so it may repeat a lost request.
+        store.rows.execute("UPDATE closed_webhook_gaps SET closed_at = UTC_TIMESTAMP(6)");
         fake.simulateLowBalance(payment);
         work();
         assertThat(sendAgain()).isInstanceOf(ResolutionAnswer.Applied.class);

@@ -91,7 +91,7 @@ class PersonalContentTest {
         Map<String, List<Object>> after = columns();
         assertThat(before.keySet())
                 .filteredOn(column -> !OF_A_PAYMENT.contains(column)
-                        && !column.matches(".*content_since|batch_lines.cells|heartbeats.*"))
+                        && !column.matches(".*content_since|batch_lines.cells|heartbeats.*|commit_counters.*"))
                 .allSatisfy(column -> assertThat(after.get(column)).as(column).containsAll(before.get(column)));
     }
 

@@ -1,13 +1,14 @@
 package dev.refundfence.sql;
 
 import java.sql.SQLTransientConnectionException;
+import org.jspecify.annotations.Nullable;
 
 /** The transaction failed and nothing was committed, so it is safe to retry. */
 public class DatabaseFailedException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public DatabaseFailedException(String message, Throwable cause) {
+    public DatabaseFailedException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 

@@ -98,6 +98,7 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 HttpMethod.POST,
                                 "/operator/v1/batches/*/start",
+                                "/operator/v1/database/*",
                                 "/operator/v1/low-balances/*/topped-up",
                                 "/operator/v1/payments/*/*/erase",
                                 "/operator/v1/resolutions/*/approve")

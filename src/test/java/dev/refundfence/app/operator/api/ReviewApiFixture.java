@@ -32,6 +32,7 @@ import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -145,6 +146,8 @@ final class ReviewApiFixture implements AutoCloseable {
         ProvidersController.class,
         LowBalancesController.class,
         WebhookGapsController.class,
+        DatabaseController.class,
+        PlannedMove.class,
         WorkflowRestartController.class,
         OperatorActions.class,
         DatabaseProblems.class

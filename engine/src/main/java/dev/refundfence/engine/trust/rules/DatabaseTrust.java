@@ -94,8 +94,8 @@ public record DatabaseTrust(
                 return !now.isBefore(oldest.plus(keyLife));
             }
             // Here the loss has no known start, or began a whole key life before the first recorded send. If that send
-            // came after the lost period, operators had to check the refund at the provider before it, so no lost key
-            // matters. Otherwise a lost send may have reused its key, which can expire.
+            // came after the lost period, operators had checked the refund at the provider, or vouched that it repeats
+            // no lost request, so no lost key matters. Otherwise a lost send may have reused its key, which can expire.
             return firstSentAt.isBefore(lossUntil) && !now.isBefore(firstSentAt.plus(keyLife));
         }
     }

@@ -180,7 +180,7 @@ class SendRulesTest {
                 new DatabaseTrust(
                         facts.contains("new server") ? DatabaseTrust.LossCheck.FAILED : DatabaseTrust.LossCheck.PASSED,
                         facts.contains("webhooks lost"),
-                        facts.contains("send lost") ? new FailoverDoubt(yesterday, yesterday, false) : null,
+                        facts.contains("send lost") ? new FailoverDoubt(yesterday, yesterday, false, true) : null,
                         null,
                         null),
                 null,
