@@ -11,6 +11,7 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
+import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.MysqlNode;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,15 +67,22 @@ public final class FailoverScene implements AutoCloseable {
     private MysqlNode primary;
 
     public FailoverScene(MysqlNode primary, String... grants) throws IOException {
-        this(primary, TemporalCluster.start(Progress.printingTo(System.out), 2), grants);
+        this(primary, TemporalCluster.start(Progress.printingTo(System.out), 2), grants, plan -> plan);
     }
 
     /** On the stack's own Temporal server, which needs no Go and loses its data when it is killed. */
     public static FailoverScene withDevelopmentTemporal(MysqlNode primary) throws IOException {
-        return new FailoverScene(primary, null, new String[0]);
+        return new FailoverScene(primary, null, new String[0], plan -> plan);
     }
 
-    private FailoverScene(MysqlNode primary, TemporalCluster temporal, String[] grants) throws IOException {
+    /** The same with Adyen in place of the ledger. Adyen's webhooks reach the application only once the test says so. */
+    public static FailoverScene withAdyen(MysqlNode primary, FakeAdyen adyen) throws IOException {
+        return new FailoverScene(
+                primary, null, new String[0], plan -> plan.withoutLedger().with(adyen.environment("adyen")));
+    }
+
+    private FailoverScene(MysqlNode primary, TemporalCluster temporal, String[] grants, UnaryOperator<StackPlan> change)
+            throws IOException {
         this.primary = primary;
         router = new Router(primary.port(), Duration.ZERO);
         this.temporal = temporal;
@@ -84,7 +93,7 @@ public final class FailoverScene implements AutoCloseable {
         stripe.observeRequestsAndReplies((request, reply) -> stripe.forgetIdempotencyKeys());
         stack = Stack.start(
                 Progress.printingTo(System.out),
-                StripeAccount.at(stripe, StackPlan.temporary(Folders.createTemporary("refunds-failover")))
+                StripeAccount.at(stripe, change.apply(StackPlan.temporary(Folders.createTemporary("refunds-failover"))))
                         .with(balancer == null ? Map.of() : Map.of("TEMPORAL_ADDRESS", "127.0.0.1:" + balancer.port()))
                         .with("REFUNDS_DB_URL", schema.url())
                         .with("REFUNDS_DB_USER", schema.user())
