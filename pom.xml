@@ -364,8 +364,9 @@
                     <dependency>com.google.protobuf:*</dependency>
                     <!-- Part of the store's API: the application ships it, and only its tests name it. -->
                     <dependency>org.jooq:jooq</dependency>
-                    <!-- Part of jackson-databind's API: the adapters need it, and only their tests name it. -->
+                    <!-- Part of jackson-databind's API. -->
                     <dependency>com.fasterxml.jackson.core:jackson-core</dependency>
+                    <dependency>tools.jackson.core:jackson-core</dependency>
                   </ignoredDependencies>
                 </configuration>
               </execution>

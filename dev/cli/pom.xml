@@ -28,7 +28,7 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <!-- The benchmark's simpler designs use the same SDK and JSON library as the product. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId></dependency>
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
   </dependencies>
 
   <build>

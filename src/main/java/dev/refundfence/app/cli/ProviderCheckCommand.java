@@ -9,7 +9,6 @@ import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.SettingsCheck;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -19,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -27,6 +25,9 @@ import org.springframework.core.env.StandardEnvironment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Tests a provider with real refunds in a test account. It reads the application's settings, but needs no running application. */
 @Command(
@@ -168,12 +169,12 @@ final class ProviderCheckCommand extends PrintingCommand {
     }
 
     private static String toJson(ProviderType type, List<Finding> findings) {
-        return findings.stream()
-                .map(finding -> "{\"promise\":\"%s\",\"verdict\":\"%s\",\"text\":%s}"
-                        .formatted(
-                                finding.promise().name().toLowerCase(Locale.ROOT),
-                                finding.verdict().name().toLowerCase(Locale.ROOT),
-                                Json.quoted(finding.text())))
-                .collect(Collectors.joining(",", "{\"type\":" + Json.quoted(type.name()) + ",\"findings\":[", "]}"));
+        ObjectNode report = JsonMapper.shared().createObjectNode().put("type", type.name());
+        ArrayNode items = report.putArray("findings");
+        findings.forEach(finding -> items.addObject()
+                .put("promise", finding.promise().name().toLowerCase(Locale.ROOT))
+                .put("verdict", finding.verdict().name().toLowerCase(Locale.ROOT))
+                .put("text", finding.text()));
+        return report.toString();
     }
 }

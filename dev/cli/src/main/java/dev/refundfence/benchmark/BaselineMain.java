@@ -1,9 +1,9 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Objects;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The main class of the three simpler designs that the benchmark compares with Refund Fence. It accepts the same refund
@@ -39,9 +39,9 @@ public final class BaselineMain {
             intake.accept(
                     new Refund(
                             exchange.getRequestHeaders().getFirst("Idempotency-Key"),
-                            body.path("payment_id").asText(),
+                            body.path("payment_id").asString(),
                             body.path("amount_minor").asLong()),
-                    body.path("bulk").asBoolean());
+                    body.path("bulk").asBoolean(false));
             BenchHttp.reply(exchange, 201, "{\"state\":\"ready\"}");
         });
     }

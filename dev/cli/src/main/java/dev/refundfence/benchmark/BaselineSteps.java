@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores, sends and completes a refund in plain JDBC and HTTP, for the benchmark's three baseline designs. The database writes are

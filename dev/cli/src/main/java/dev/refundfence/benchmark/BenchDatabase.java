@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.sql.Connection;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ final class BenchDatabase {
      * Fills the backlog without HTTP: inserts these refunds as copies of the row saved by {@link #saveRefundAsTemplate}, and reserves their
      * amounts on their payments. No other refund may be in state {@code ready}, or its amount would be reserved twice.
      */
-    synchronized void addCopiesOfTemplateRefund(List<Refund> refunds) throws JsonProcessingException {
+    synchronized void addCopiesOfTemplateRefund(List<Refund> refunds) {
         Map<String, String> values = new LinkedHashMap<>();
         for (String column : queryColumn(
                 "SELECT column_name FROM information_schema.columns WHERE table_schema = 'product'"

@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.refundfence.signature.Signable;
@@ -19,12 +18,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The benchmark's HTTP plumbing: a client that signs its requests, and a small server for the fake provider and the baseline designs. */
 final class BenchHttp {
     static final String CALLER = "shop";
     static final String OTHER_CALLER = "other";
-    static final ObjectMapper JSON = new ObjectMapper();
+    static final JsonMapper JSON = JsonMapper.shared();
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -1,12 +1,10 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.fake.Reply;
 import dev.refundfence.fake.Request;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -45,15 +43,11 @@ final class CountingStripe implements AutoCloseable {
         callNanoTimes.add(System.nanoTime());
         boolean isRefund = request.method().equals("POST");
         if (isRefund && reply.status() == 200) {
-            try {
-                String key = BenchHttp.JSON
-                        .readTree(reply.body())
-                        .at("/metadata/operation_key")
-                        .asText();
-                timesPaid.merge(key, 1, Integer::sum);
-            } catch (JsonProcessingException e) {
-                throw new UncheckedIOException(e);
-            }
+            String key = BenchHttp.JSON
+                    .readTree(reply.body())
+                    .at("/metadata/operation_key")
+                    .asString();
+            timesPaid.merge(key, 1, Integer::sum);
         }
         LockSupport.parkNanos((isRefund ? REFUND_LATENCY : READ_LATENCY).toNanos());
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.time.Duration;
@@ -11,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The benchmark's fake payment provider, with the HTTP API of the ledger, the project's reference provider. It ignores idempotency keys and
@@ -51,7 +51,7 @@ final class FakeLedger {
                 .toString();
         receipts.put(key, receipt);
         // Payouts are counted by payment, so that a second refund under another idempotency key is a duplicate too.
-        String payment = request.path("ref_tx").asText();
+        String payment = request.path("ref_tx").asString();
         timesPaid.merge(payment, 1, Integer::sum);
         Thread.sleep(REPLY_DELAY);
         if (!paymentsToLeaveUnanswered.remove(payment)) {

@@ -1,12 +1,10 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.fake.Reply;
 import dev.refundfence.fake.Request;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -93,11 +91,7 @@ final class LimitedStripe implements AutoCloseable {
     }
 
     private static String paymentOf(Reply refund) {
-        try {
-            return BenchHttp.JSON.readTree(refund.body()).path("payment_intent").asText();
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return BenchHttp.JSON.readTree(refund.body()).path("payment_intent").asString();
     }
 
     private void sendWebhooks(String payment, URI receiver) {

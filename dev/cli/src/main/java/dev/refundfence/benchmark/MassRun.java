@@ -1,6 +1,5 @@
 package dev.refundfence.benchmark;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.benchmark.BaselineMain.Refund;
 import dev.refundfence.benchmark.MassReport.Probe;
 import dev.refundfence.benchmark.MassReport.ProbeKind;
@@ -25,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Measures how one design (the contender) handles a burst of refunds. A small first burst runs to its end: it warms the JVM up, gives the
@@ -237,7 +237,7 @@ final class MassRun {
             String answer = shopClient
                     .sendSigned("GET", nextUrl() + "/v1/refunds/" + refund.key(), null, "")
                     .body();
-            return BenchHttp.JSON.readTree(answer).path("state").asText().equals("returned");
+            return BenchHttp.JSON.readTree(answer).path("state").asString().equals("returned");
         });
     }
 

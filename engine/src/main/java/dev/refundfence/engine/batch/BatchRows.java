@@ -2,8 +2,6 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -13,10 +11,14 @@ import dev.refundfence.engine.types.BatchState;
 import java.util.List;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and changes a row of {@code batches}, within a transaction that is already open. */
 final class BatchRows {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    // Stored rows and digests were written with Jackson 2's order of fields, and must keep it.
+    private static final JsonMapper JSON =
+            JsonMapper.builderWithJackson2Defaults().build();
     private static final int MAX_TEXT_LENGTH = 500;
 
     private BatchRows() {}
@@ -88,7 +90,7 @@ final class BatchRows {
     static <T> T parseJson(String json, Class<T> type) {
         try {
             return JSON.readValue(json, type);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             // The parser's exception is left out, because it quotes the line, which may hold personal data.
             throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
         }

@@ -2,8 +2,6 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
@@ -17,6 +15,8 @@ import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The automatic state changes of a started batch. It pauses after a failover, for a low balance or for its {@link BatchFailures}, resumes

@@ -2,8 +2,6 @@ package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -16,7 +14,6 @@ import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +21,16 @@ import java.util.Objects;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads {@code refund_jobs} without a lock and converts rows to domain types. Changes go through {@link LockedRefund};
  * {@link #markHandled} is the one write here.
  */
 public final class Jobs {
-    private static final ObjectReader METADATA = new ObjectMapper().readerForMapOf(String.class);
+    private static final ObjectReader METADATA = JsonMapper.shared().readerForMapOf(String.class);
 
     private Jobs() {}
 
@@ -92,7 +92,7 @@ public final class Jobs {
     public static Map<String, String> metadata(String operationKey, @Nullable String json) {
         try {
             return json == null ? Map.of() : METADATA.readValue(json);
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             // The parser's exception is left out, because it quotes the metadata, which may hold personal data.
             throw new IllegalStateException("the metadata of refund " + operationKey + " is unreadable");
         }

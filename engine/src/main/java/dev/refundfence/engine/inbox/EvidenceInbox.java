@@ -270,8 +270,10 @@ public final class EvidenceInbox {
                     origin,
                     ProviderEvent.unreadable(
                             "dispute/" + dispute.id() + "/" + status,
-                            "{\"dispute_without_payment\":%s,\"status\":\"%s\"}"
-                                    .formatted(Json.quoted(dispute.id()), status)));
+                            Json.EMPTY
+                                    .with("dispute_without_payment", dispute.id())
+                                    .with("status", status)
+                                    .toJson()));
         }
         return applied;
     }

@@ -1,8 +1,8 @@
 package com.example.paper;
 
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
+import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderGateway;
@@ -13,7 +13,7 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ParsedRefund;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.SingleAttemptHttpClient;
 import java.nio.charset.StandardCharsets;
 
@@ -40,17 +40,18 @@ final class PaperGateway implements ProviderGateway {
 
     @Override
     public String render(SendRequest send) {
-        return "{\"reference\":%s,\"payment\":%s,\"cents\":%s,\"currency\":%s}"
-                .formatted(
-                        Json.quoted(send.providerKey().value()),
-                        Json.quoted(send.providerPaymentId()),
-                        send.amount().minor(),
-                        Json.quoted(send.amount().currency()));
+        return Json.EMPTY
+                .with("reference", send.providerKey().value())
+                .with("payment", send.providerPaymentId())
+                .with("cents", send.amount().minor())
+                .with("currency", send.amount().currency())
+                .toJson();
     }
 
     @Override
     public ProviderResult send(SendRequest send) {
-        return interpretReply(send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
+        return interpretReply(
+                send, exchange("POST", "/refunds", send.sentRequest()), "422 refused", new Declined("refused"));
     }
 
     @Override
@@ -68,7 +69,8 @@ final class PaperGateway implements ProviderGateway {
      * A reply is either a refund, or {@code knownError}: the HTTP status and error text that Paper documents for this request. Any other
      * reply has an unknown outcome.
      */
-    private static ProviderResult interpretReply(SendRequest send, HttpResult http, String knownError, ProviderOutcome knownErrorOutcome) {
+    private static ProviderResult interpretReply(
+            SendRequest send, HttpResult http, String knownError, ProviderOutcome knownErrorOutcome) {
         return ProviderResult.fromHttp(http, reply -> {
             Json body = Json.parse(reply.body());
             ParsedRefund refund = reply.status() == 200 ? PaperJson.parseRefund(body) : null;
@@ -78,7 +80,8 @@ final class PaperGateway implements ProviderGateway {
             String status = "http_" + reply.status();
             boolean isKnownError = knownError.equals(reply.status() + " " + body.string("error"));
             return new ProviderResult(
-                    isKnownError ? knownErrorOutcome : new Unknown(status), new Reply(status, null, PaperJson.evidence(body)));
+                    isKnownError ? knownErrorOutcome : new Unknown(status),
+                    new Reply(status, null, PaperJson.evidence(body)));
         });
     }
 }

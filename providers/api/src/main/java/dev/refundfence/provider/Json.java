@@ -1,11 +1,5 @@
 package dev.refundfence.provider;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import java.math.BigDecimal;
@@ -16,9 +10,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * An untrusted JSON object from a provider. A field that is missing or has another type reads as empty or null, and nothing throws. A text
+ * A JSON object: a provider's untrusted reply from {@link #parse}, or a request that is built from {@link #EMPTY}.
+ *
+ * <p>A field that is missing or has another type reads as empty or null, and nothing throws. A text
  * with a repeated field or with more after its end has no fields at all, because two parsers could disagree about it. Immutable.
  */
 public final class Json {
@@ -31,6 +33,12 @@ public final class Json {
     private static final int MAX_EVIDENCE_VALUE_LENGTH = 255;
     private static final int FIRST_IMPLAUSIBLE_YEAR = 9999;
 
+    /**
+     * The object {@code {}}, to which {@code with} adds fields. They keep their order, so the same calls give the same text:
+     * {@code Json.EMPTY.with("id", "r-1").with("cents", 1500).toJson()} is {@code {"id":"r-1","cents":1500}}.
+     */
+    public static final Json EMPTY = new Json(MAPPER.createObjectNode());
+
     private final JsonNode node;
 
     private Json(JsonNode node) {
@@ -40,19 +48,14 @@ public final class Json {
     public static Json parse(String text) {
         try {
             return new Json(MAPPER.readTree(text));
-        } catch (JsonProcessingException unreadable) {
+        } catch (JacksonException unreadable) {
             return new Json(MissingNode.getInstance());
         }
     }
 
     /** The text as a JSON string: escaped, and in quotes. */
     public static String quoted(String text) {
-        return MAPPER.getNodeFactory().textNode(text).toString();
-    }
-
-    /** The text {@code ,"name":"text"}, to append to the fields of a request; empty if {@code text} is empty. */
-    public static String optionalField(String name, String text) {
-        return text.isEmpty() ? "" : "," + quoted(name) + ":" + quoted(text);
+        return MAPPER.getNodeFactory().stringNode(text).toString();
     }
 
     /** The object at that path; one without fields if there is none. */
@@ -77,17 +80,17 @@ public final class Json {
 
     /** Whether the value at that path is a string, even an empty one. */
     public boolean isString(String... path) {
-        return nodeAt(path).isTextual();
+        return nodeAt(path).isString();
     }
 
     /** The string at that path; empty if there is none. */
     public String string(String... path) {
-        return nodeAt(path).isTextual() ? nodeAt(path).textValue() : "";
+        return nodeAt(path).isString() ? nodeAt(path).stringValue() : "";
     }
 
     /** The string, number or boolean at that path as text; empty for anything else. */
     public String scalar(String... path) {
-        return has(path) && nodeAt(path).isValueNode() ? nodeAt(path).asText() : "";
+        return has(path) && nodeAt(path).isValueNode() ? nodeAt(path).asString() : "";
     }
 
     /** The whole number at that path; null if there is none, or it is too large. */
@@ -165,6 +168,21 @@ public final class Json {
     /** A copy with this string field; unchanged if this is no object. */
     public Json with(String name, String text) {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, text)) : this;
+    }
+
+    /** A copy with this number field; unchanged if this is no object. */
+    public Json with(String name, long number) {
+        return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, number)) : this;
+    }
+
+    /** A copy with {@code child} as a field; unchanged if this is no object. */
+    public Json with(String name, Json child) {
+        return node instanceof ObjectNode object ? new Json(object.deepCopy().set(name, child.node)) : this;
+    }
+
+    /** A copy with this string field; unchanged if {@code text} is empty. */
+    public Json withUnlessEmpty(String name, String text) {
+        return text.isEmpty() ? this : with(name, text);
     }
 
     private JsonNode nodeAt(String... path) {

@@ -1,6 +1,5 @@
 package dev.refundfence.fake;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of Adyen. It acknowledges every well-formed refund request, reports the result only by webhook, and has no API for look-ups. The
@@ -162,8 +162,8 @@ public final class FakeAdyen extends FakeProvider {
             return null;
         }
         JsonNode body = request.json();
-        String currency = body.at("/amount/currency").asText();
-        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(), wireDecimals(currency))
+        String currency = body.at("/amount/currency").asString();
+        long minor = BigDecimal.valueOf(body.at("/amount/value").longValue(0), wireDecimals(currency))
                 .movePointRight(decimals(currency))
                 .longValueExact();
         return new RefundRequest(
@@ -172,10 +172,10 @@ public final class FakeAdyen extends FakeProvider {
                 minor,
                 currency,
                 Map.of(
-                        "reference", body.path("reference").asText(),
+                        "reference", body.path("reference").asString(),
                         "merchantRefundReason",
-                                body.path("merchantRefundReason").asText("OTHER"),
-                        "merchantAccount", body.path("merchantAccount").asText()));
+                                body.path("merchantRefundReason").asString("OTHER"),
+                        "merchantAccount", body.path("merchantAccount").asString()));
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     @Override
     boolean isAuthenticated(Request request) {
         if (request.path().equals(CARD_DETAIL_PATH)) {
-            return MERCHANT.equals(request.json().path("MerchantID").asText());
+            return MERCHANT.equals(request.json().path("MerchantID").asString());
         }
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         fields.putAll(Request.parseForm(request.body()));
@@ -127,7 +127,7 @@ public final class FakeEcPay extends FakeProviderWithoutKeys {
     @Override
     Reply answerQuery(Request request) {
         if (request.isPost() && request.path().equals(CARD_DETAIL_PATH)) {
-            return cardDetailReply(request.json().path("Data").asText());
+            return cardDetailReply(request.json().path("Data").asString());
         }
         if (request.isPost() && request.path().equals("/Cashier/QueryTradeInfo/V5")) {
             return orderQueryReply(Request.parseForm(request.body()));

@@ -1,6 +1,5 @@
 package dev.refundfence.fake;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of Mollie. It forgets an idempotency key after an hour, and refuses a second refund of the same amount within
@@ -72,8 +72,8 @@ public final class FakeMollie extends FakeProvider {
             return null;
         }
         JsonNode body = request.json();
-        String currency = body.at("/amount/currency").asText();
-        var value = new BigDecimal(body.at("/amount/value").textValue());
+        String currency = body.at("/amount/currency").asString();
+        var value = new BigDecimal(body.at("/amount/value").stringValue());
         return new RefundRequest(
                 request.pathSegment(3),
                 request.header("idempotency-key"),
@@ -83,7 +83,7 @@ public final class FakeMollie extends FakeProvider {
                         "metadata",
                         body.path("metadata").toString(),
                         "description",
-                        body.path("description").asText()));
+                        body.path("description").asString()));
     }
 
     @Override

@@ -1,6 +1,5 @@
 package dev.refundfence.fake;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -22,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of PayPal. Access tokens expire after nine hours, and idempotency keys after six hours. A refund request that repeats a key gets
@@ -169,8 +169,8 @@ public final class FakePayPal extends FakeProvider {
             return null;
         }
         JsonNode body = request.json();
-        String currency = body.at("/amount/currency_code").asText();
-        var value = new BigDecimal(body.at("/amount/value").textValue());
+        String currency = body.at("/amount/currency_code").asString();
+        var value = new BigDecimal(body.at("/amount/value").stringValue());
         return new RefundRequest(
                 request.pathSegment(4),
                 request.header("paypal-request-id"),
@@ -180,11 +180,11 @@ public final class FakePayPal extends FakeProvider {
                 currency,
                 Map.of(
                         "custom_id",
-                        body.path("custom_id").asText(),
+                        body.path("custom_id").asString(),
                         "invoice_id",
-                        body.path("invoice_id").asText(),
+                        body.path("invoice_id").asString(),
                         "note_to_payer",
-                        body.path("note_to_payer").asText("none")));
+                        body.path("note_to_payer").asString("none")));
     }
 
     @Override

@@ -1,11 +1,11 @@
 package dev.refundfence.fake;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A fake of TapPay. It refuses an idempotency key ({@code bank_refund_id}) that was used before, by a refund or by a request that was
@@ -46,7 +46,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
         return !violates(ContractViolation.REFUSES_CREDENTIALS)
                 && request.isPost()
                 && request.header("x-api-key").equals(PARTNER_KEY)
-                && request.json().path("partner_key").asText().equals(PARTNER_KEY);
+                && request.json().path("partner_key").asString().equals(PARTNER_KEY);
     }
 
     @Override
@@ -59,11 +59,11 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
         JsonNode dollars = body.path("amount");
         long amount = dollars.isInt() && dollars.intValue() > 0 ? dollars.intValue() * CENTS_PER_DOLLAR : 0;
         return new RefundRequest(
-                body.path("rec_trade_id").asText(),
+                body.path("rec_trade_id").asString(),
                 "",
                 dollars.isMissingNode() ? ALL_THAT_IS_LEFT : amount,
                 "",
-                Map.of(KEY_FIELD, body.path(KEY_FIELD).asText()));
+                Map.of(KEY_FIELD, body.path(KEY_FIELD).asString()));
     }
 
     @Override
@@ -110,7 +110,7 @@ public final class FakeTapPay extends FakeProviderWithoutKeys {
             return new Reply(404, "<html>Not Found</html>");
         }
         Payment payment =
-                payments.get(request.json().at("/filters/rec_trade_id").asText());
+                payments.get(request.json().at("/filters/rec_trade_id").asString());
         return new Reply(
                 200,
                 "{\"status\":2,\"msg\":\"End of list\",\"number_of_transactions\":%s,\"trade_records\":[%s]}"

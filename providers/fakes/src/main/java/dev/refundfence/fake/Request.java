@@ -1,10 +1,7 @@
 package dev.refundfence.fake;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -13,11 +10,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A request that a fake has received. The names of its headers are in lower case. */
 public record Request(String method, String path, Map<String, String> query, Map<String, String> headers, String body) {
-
-    private static final JsonMapper JSON = new JsonMapper();
 
     static Request of(HttpExchange exchange) throws IOException {
         Map<String, String> headers = new HashMap<>();
@@ -50,11 +47,7 @@ public record Request(String method, String path, Map<String, String> query, Map
     }
 
     JsonNode json() {
-        try {
-            return JSON.readTree(body);
-        } catch (IOException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return JsonMapper.shared().readTree(body);
     }
 
     static Map<String, String> parseForm(@Nullable String text) {

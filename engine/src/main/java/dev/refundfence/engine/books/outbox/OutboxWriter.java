@@ -1,8 +1,5 @@
 package dev.refundfence.engine.books.outbox;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.schema.tables.records.OutboxEventsRecord;
@@ -13,6 +10,9 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Writes outgoing events, each in the transaction of the change that it reports. They are delivered later, at least once. */
 public final class OutboxWriter {

@@ -76,14 +76,16 @@ final class AdyenGateway extends HttpGateway {
         requirePaymentId(send.providerPaymentId());
         String key = send.providerKey().value();
         String reason = labels.reason().toUpperCase(Locale.ROOT).replace('_', ' ');
-        return "{\"merchantAccount\":%s,\"amount\":{\"currency\":\"%s\",\"value\":%s},\"reference\":\"%s\"%s}"
-                .formatted(
-                        Json.quoted(AdyenProvider.merchantAccount(settings)),
-                        send.amount().currency(),
-                        AdyenAmounts.toWire(send.amount()),
-                        labels.orderNumber().isEmpty() ? key : labels.reference(key, MAX_REFERENCE_LENGTH),
-                        Json.optionalField(
-                                "merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : ""));
+        return Json.EMPTY
+                .with("merchantAccount", AdyenProvider.merchantAccount(settings))
+                .with(
+                        "amount",
+                        Json.EMPTY
+                                .with("currency", send.amount().currency())
+                                .with("value", AdyenAmounts.toWire(send.amount())))
+                .with("reference", labels.orderNumber().isEmpty() ? key : labels.reference(key, MAX_REFERENCE_LENGTH))
+                .withUnlessEmpty("merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : "")
+                .toJson();
     }
 
     @Override

@@ -32,16 +32,16 @@ record EcPayCardDetail(ProviderSettings settings) {
     }
 
     String requestBody(EcPayTrade trade) {
-        String merchant = Json.quoted(settings.get("merchant-id"));
-        String data = "{\"MerchantID\":%s,\"MerchantTradeNo\":\"%s\"}".formatted(merchant, trade.merchantTradeNo());
+        Json merchant = Json.EMPTY.with("MerchantID", settings.get("merchant-id"));
+        String data = merchant.with("MerchantTradeNo", trade.merchantTradeNo()).toJson();
         try {
             byte[] encrypted =
                     aes(Cipher.ENCRYPT_MODE, URLEncoder.encode(data, UTF_8).getBytes(UTF_8));
-            return "{\"MerchantID\":%s,\"RqHeader\":{\"Timestamp\":%s},\"Data\":\"%s\"}"
-                    .formatted(
-                            merchant,
-                            Instant.now().getEpochSecond(),
-                            Base64.getEncoder().encodeToString(encrypted));
+            return merchant.with(
+                            "RqHeader",
+                            Json.EMPTY.with("Timestamp", Instant.now().getEpochSecond()))
+                    .with("Data", Base64.getEncoder().encodeToString(encrypted))
+                    .toJson();
         } catch (GeneralSecurityException wrongLength) {
             throw new IllegalArgumentException("hash-key and hash-iv must have 16 characters each", wrongLength);
         }

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * Parses ECPay's reply to a query for a card payment. Each row of the reply's {@code close_data} is a capture if its amount is positive,
@@ -92,13 +91,13 @@ final class EcPayPayment {
         // A payment that is cancelled as a whole, yet captured and not fully refunded, contradicts itself.
         requireReadable(
                 overall != State.CANCELLED_OR_DECLINED || capture != Capture.DONE || refunded == amount, "status");
-        String evidence = "{\"TradeID\":\"%s\",\"amount\":%s,\"status\":\"%s\",\"captures\":%s,\"refunds\":%s}"
-                .formatted(
-                        trade.gwsr(),
-                        WholeDollars.toDollars(authorised),
-                        payment.string("status"),
-                        sumsByStatusJson(captures),
-                        sumsByStatusJson(refunds));
+        String evidence = Json.EMPTY
+                .with("TradeID", trade.gwsr())
+                .with("amount", WholeDollars.toDollars(authorised))
+                .with("status", payment.string("status"))
+                .with("captures", sumsByStatusJson(captures))
+                .with("refunds", sumsByStatusJson(refunds))
+                .toJson();
         return new PaymentRead.Described(
                 new Money(amount, WholeDollars.TWD),
                 new RefundedTotal(capture, refunded, refunds.stream().anyMatch(Row::isPending), Map.of(), evidence));
@@ -141,12 +140,13 @@ final class EcPayPayment {
     }
 
     /** The rows' dollars summed by status, as JSON. We store this instead of ECPay's reply, whose rows may be many. */
-    private static String sumsByStatusJson(List<Row> rows) {
+    private static Json sumsByStatusJson(List<Row> rows) {
         Map<String, Long> minor = new TreeMap<>();
         rows.forEach(row -> minor.merge(row.statusText(), row.minor(), Long::sum));
-        return minor.entrySet().stream()
-                .map(sum -> Json.quoted(sum.getKey()) + ":"
-                        + WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)))
-                .collect(Collectors.joining(",", "{", "}"));
+        Json sums = Json.EMPTY;
+        for (Map.Entry<String, Long> sum : minor.entrySet()) {
+            sums = sums.with(sum.getKey(), WholeDollars.toDollars(new Money(sum.getValue(), WholeDollars.TWD)));
+        }
+        return sums;
     }
 }

@@ -22,7 +22,6 @@ import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -129,14 +128,14 @@ final class EcPayReplies {
     }
 
     private static String evidenceJson(Map<String, String> fields) {
-        var kept = new StringJoiner(",", "{", "}");
+        Json kept = Json.EMPTY;
         for (String name : List.of("RtnCode", "RtnMsg", "MerchantTradeNo", "TradeNo")) {
             String value = name.equals("RtnMsg") ? causeCode(fields) : fields.getOrDefault(name, "");
             if (value.matches("[\\w-]{1,40}")) {
-                kept.add(Json.quoted(name) + ":" + Json.quoted(value));
+                kept = kept.with(name, value);
             }
         }
-        return kept.toString();
+        return kept.toJson();
     }
 
     static @Nullable NotSent notSentIfLockedOut(Replied reply) {

@@ -1,10 +1,10 @@
 package dev.refundfence.provider.ledger;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
+import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
@@ -62,13 +62,12 @@ public final class LedgerGateway extends HttpGateway {
     public String render(SendRequest send) {
         LedgerPayment payment = LedgerPayment.of(send.providerPaymentId());
         // Fields keep their insertion order, so the same refund gives the same bytes.
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("ref_tx", payment.debitId())
-                .put("account_id", payment.accountId())
-                .put("amount_minor", send.amount().minor())
-                .put("currency", send.amount().currency())
-                .toString();
+        return Json.EMPTY
+                .with("ref_tx", payment.debitId())
+                .with("account_id", payment.accountId())
+                .with("amount_minor", send.amount().minor())
+                .with("currency", send.amount().currency())
+                .toJson();
     }
 
     @Override

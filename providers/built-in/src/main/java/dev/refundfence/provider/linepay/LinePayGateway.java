@@ -44,7 +44,9 @@ final class LinePayGateway extends HttpGateway {
     @Override
     public String render(SendRequest send) {
         requirePaymentId(send.providerPaymentId());
-        return "{\"refundAmount\":" + WholeDollars.toDollars(send.amount()) + "}";
+        return Json.EMPTY
+                .with("refundAmount", WholeDollars.toDollars(send.amount()))
+                .toJson();
     }
 
     @Override

@@ -12,10 +12,10 @@ import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WholeDollars;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Parses LINE Pay's reply to a query for one payment. Amounts in a {@code long} are minor units. */
 final class LinePayPayment {
@@ -118,21 +118,23 @@ final class LinePayPayment {
     // Our stored excerpt of the reply. It lists only the newest refunds: those with the highest ids, as an id begins
     // with its date.
     private static String evidenceJson(Json payment, long paid, long refunded, Map<String, Long> refunds) {
-        String newest = refunds.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByKey().reversed())
+        Json newest = Json.EMPTY;
+        for (String id : refunds.keySet().stream()
+                .sorted(Comparator.reverseOrder())
                 .limit(MAX_REFUNDS_IN_EVIDENCE)
-                .map(refund -> Json.quoted(refund.getKey()) + ":" + quotedAmount(refund.getValue()))
-                .collect(Collectors.joining(","));
-        return "{\"payment\":%s,\"paid\":%s,\"refunded\":%s,\"refunds\":%s,\"newest\":{%s}}"
-                .formatted(
-                        payment.extract("transactionId", "payStatus"),
-                        quotedAmount(paid),
-                        quotedAmount(refunded),
-                        refunds.size(),
-                        newest);
+                .toList()) {
+            newest = newest.with(id, amountText(refunds.getOrDefault(id, 0L)));
+        }
+        return Json.EMPTY
+                .with("payment", Json.parse(payment.extract("transactionId", "payStatus")))
+                .with("paid", amountText(paid))
+                .with("refunded", amountText(refunded))
+                .with("refunds", refunds.size())
+                .with("newest", newest)
+                .toJson();
     }
 
-    private static String quotedAmount(long minor) {
-        return Json.quoted(new Money(minor, WholeDollars.TWD).toString());
+    private static String amountText(long minor) {
+        return new Money(minor, WholeDollars.TWD).toString();
     }
 }

@@ -72,15 +72,16 @@ final class MollieGateway extends HttpGateway {
         String orderNumber = labels.orderNumber(MAX_ORDER_NUMBER_LENGTH);
         String description =
                 orderNumber + (orderNumber.isEmpty() || labels.reason().isEmpty() ? "" : ": ") + labels.reason();
-        return "{\"amount\":{\"currency\":\"%s\",\"value\":\"%s\"},\"metadata\":{\"%s\":\"%s\"%s}%s}"
-                .formatted(
-                        amount.currency(),
-                        BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
-                                .toPlainString(),
-                        MollieRefund.PROVIDER_KEY_FIELD,
-                        send.providerKey(),
-                        Json.optionalField("order_number", orderNumber),
-                        Json.optionalField("description", Truncate.text(description, MAX_DESCRIPTION_LENGTH)));
+        String value = BigDecimal.valueOf(amount.minor(), Money.decimals(amount.currency()))
+                .toPlainString();
+        Json metadata = Json.EMPTY
+                .with(MollieRefund.PROVIDER_KEY_FIELD, send.providerKey().value())
+                .withUnlessEmpty("order_number", orderNumber);
+        return Json.EMPTY
+                .with("amount", Json.EMPTY.with("currency", amount.currency()).with("value", value))
+                .with("metadata", metadata)
+                .withUnlessEmpty("description", Truncate.text(description, MAX_DESCRIPTION_LENGTH))
+                .toJson();
     }
 
     @Override

@@ -80,14 +80,14 @@ final class PayPalGateway extends HttpGateway {
         String invoiceId = labels.orderNumber().isEmpty()
                 ? key
                 : labels.reference(key.substring(0, KEY_CHARS_IN_INVOICE_ID), MAX_INVOICE_ID_LENGTH);
+        String value = major.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString();
         // Without an amount PayPal refunds all that is left.
-        return "{\"amount\":{\"currency_code\":\"%s\",\"value\":\"%s\"},\"custom_id\":\"%s\",\"invoice_id\":\"%s\"%s}"
-                .formatted(
-                        currency,
-                        major.setScale(decimals, RoundingMode.UNNECESSARY).toPlainString(),
-                        key,
-                        invoiceId,
-                        Json.optionalField("note_to_payer", labels.reason(MAX_NOTE_LENGTH)));
+        return Json.EMPTY
+                .with("amount", Json.EMPTY.with("currency_code", currency).with("value", value))
+                .with("custom_id", key)
+                .with("invoice_id", invoiceId)
+                .withUnlessEmpty("note_to_payer", labels.reason(MAX_NOTE_LENGTH))
+                .toJson();
     }
 
     @Override

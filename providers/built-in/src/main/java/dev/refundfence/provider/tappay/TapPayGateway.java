@@ -44,8 +44,10 @@ final class TapPayGateway extends HttpGateway {
     @Override
     public String render(SendRequest send) {
         requirePaymentId(send.providerPaymentId());
-        return "{\"rec_trade_id\":%s,\"amount\":%s}"
-                .formatted(Json.quoted(send.providerPaymentId()), WholeDollars.toDollars(send.amount()));
+        return Json.EMPTY
+                .with("rec_trade_id", send.providerPaymentId())
+                .with("amount", WholeDollars.toDollars(send.amount()))
+                .toJson();
     }
 
     @Override
@@ -78,7 +80,8 @@ final class TapPayGateway extends HttpGateway {
 
     private PaymentRead.Described queryPayment(String id) throws PaymentReadException {
         requirePaymentId(id);
-        HttpResult result = post("/tpc/transaction/query", "{\"filters\":{\"rec_trade_id\":" + Json.quoted(id) + "}}");
+        Json query = Json.EMPTY.with("filters", Json.EMPTY.with("rec_trade_id", id));
+        HttpResult result = post("/tpc/transaction/query", query.toJson());
         Json body = Json.parse(PaymentReadException.requireOkBody(result, error -> null));
         return TapPayPayment.parse(id, settings.get(TapPayProvider.MERCHANT_ID), body);
     }
@@ -106,7 +109,7 @@ final class TapPayGateway extends HttpGateway {
                 request, "POST", prependField("partner_key", partnerKey, object).getBytes(UTF_8));
     }
 
-    /** Adds a field to a JSON object that has at least one. */
+    /** Adds a field to a JSON object that has at least one. It joins texts, so that a stored request keeps its bytes. */
     private static String prependField(String field, String value, String object) {
         return "{" + Json.quoted(field) + ":" + Json.quoted(value) + "," + object.substring(1);
     }
