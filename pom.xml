@@ -57,9 +57,6 @@
     <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-services,refund-fence-ledger-faults,refund-fence-dev-cli</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
-    <!-- Boot 4.1.2 names two versions that are not published everywhere; these are. -->
-    <netty.version>4.2.18.Final</netty.version>
-    <kafka.version>4.3.1</kafka.version>
 
     <structured-fields.version>0.4</structured-fields.version>
     <standardwebhooks.version>1.2.0</standardwebhooks.version>
@@ -90,9 +87,9 @@
     <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepDisableWarningsInGeneratedCode</errorprone>
     <errorprone.tests>-Xep:CheckReturnValue:ERROR -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:DeadException:ERROR -Xep:EqualsIncompatibleType:ERROR -Xep:CollectionIncompatibleType:ERROR -Xep:EmptyCatch:ERROR -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR</errorprone.tests>
     <argLine/>
-    <!-- In order: Temporal's Netty loads a native library; see ProductionVariables; and without the last option,
-         each response of the JDK's HTTP server waits 40 ms for a TCP acknowledgement. -->
-    <tests.jvm>--enable-native-access=ALL-UNNAMED --add-opens=java.base/java.util=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</tests.jvm>
+    <!-- Temporal's Netty loads a native library. Without the second option, each response of the JDK's HTTP server waits
+         40 ms for a TCP acknowledgement. -->
+    <tests.jvm>--enable-native-access=ALL-UNNAMED -Dsun.net.httpserver.nodelay=true</tests.jvm>
     <tests.tuning>-Xmx1g "@${maven.multiModuleProjectDirectory}/.mvn/short-lived.options"</tests.tuning>
     <!-- The tests of engine and src run while no other module is left to build, and one JVM uses only one core. -->
     <large.module.forks>2</large.module.forks>
@@ -100,7 +97,9 @@
     <excludedGroups>slow,long</excludedGroups>
     <!-- What the tests print goes to target/surefire-reports and target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
-    <!-- With -am, the test that -Dtest or -Dit.test names is missing from all modules but one. -->
+    <!-- With -am, the test that -Dtest or -Dit.test names is missing from all modules but one.
+         The enforcer's execution named-tests-exist catches a misspelt name. -->
+    <runs.all.tests>true</runs.all.tests>
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
   </properties>
@@ -195,6 +194,11 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <configuration>
             <argLine>@{argLine} ${tests.jvm} ${tests.tuning}</argLine>
+            <!-- No test reads the user's Temporal profile or application.yml: see ProductionVariables. -->
+            <environmentVariables>
+              <TEMPORAL_CONFIG_FILE>/no/such/file</TEMPORAL_CONFIG_FILE>
+              <SPRING_CONFIG_LOCATION>optional:classpath:/</SPRING_CONFIG_LOCATION>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -202,6 +206,10 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <configuration>
             <argLine>@{argLine} ${tests.jvm} ${tests.tuning}</argLine>
+            <environmentVariables>
+              <TEMPORAL_CONFIG_FILE>/no/such/file</TEMPORAL_CONFIG_FILE>
+              <SPRING_CONFIG_LOCATION>optional:classpath:/</SPRING_CONFIG_LOCATION>
+            </environmentVariables>
           </configuration>
         </plugin>
       </plugins>
@@ -220,6 +228,28 @@
                   <message>Maven itself must run on a JDK 21 or newer (the code generator is built for it). Either type ./refunds mvn in place of mvn, which finds one, or set JAVA_HOME to it.</message>
                 </requireJavaVersion>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+          <execution>
+            <id>named-tests-exist</id>
+            <inherited>false</inherited>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <skip>${runs.all.tests}</skip>
+              <rules>
+                <evaluateBeanshell>
+                  <condition><![CDATA[
+                    for (name : "${test},${it.test}".split(",")) {
+                      file = "/java/**/" + name.trim().replaceAll("[#$].*|[.]java$", "").replace('.', '/') + ".java";
+                      found = org.codehaus.plexus.util.FileUtils.getFiles(new File("${project.basedir}"),
+                          "src/test" + file + ",*/src/test" + file + ",*/*/src/test" + file, null);
+                      if (found.isEmpty() && !name.matches("none| *[!%#].*")) return false;
+                    }
+                    return true;
+                  ]]></condition>
+                  <message>-Dtest or -Dit.test names a class that no module has.</message>
+                </evaluateBeanshell>
               </rules>
             </configuration>
           </execution>
@@ -268,6 +298,7 @@
         <excludedGroups>long</excludedGroups>
         <!-- Matches no class. A -Dit.test on the command line overrides it. -->
         <it.test>none</it.test>
+        <runs.all.tests>false</runs.all.tests>
       </properties>
     </profile>
 
@@ -278,6 +309,7 @@
       <properties>
         <excludedGroups>long</excludedGroups>
         <test>none</test>
+        <runs.all.tests>false</runs.all.tests>
       </properties>
     </profile>
 

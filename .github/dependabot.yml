@@ -1,4 +1,4 @@
-# Some updates need a second commit before the tests pass: see "Dependency updates" in CONTRIBUTING.md.
+# See "Dependency updates" in CONTRIBUTING.md.
 version: 2
 updates:
   - package-ecosystem: maven

@@ -14,6 +14,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LauncherTest {
     private static final Path LAUNCHER = Folders.home().resolve("refunds");
@@ -70,6 +72,45 @@ class LauncherTest {
         project(home, "echo maven $*; exit 1");
 
         assertThat(in(home, "test")).endsWith(" verify\nexit 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"test", "demo", "bench", "up", "up --provider stripe"})
+    void command_with_servers_of_its_own_gets_no_variable_of_a_real_installation(String command, @TempDir Path home)
+            throws Exception {
+        project(home, "case $* in *verify) env ;; esac");
+        script(home.resolve("bin/java"), "env");
+        script(home.resolve("bin/javac"), "");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21\"\n");
+        Map<String, String> shell = Map.of(
+                "JAVA_HOME", "" + home,
+                "TEMPORAL_ADDRESS", "real-temporal",
+                "TEMPORAL_CONFIG_FILE", "real-file",
+                "refunds_db_url", "real-database",
+                "REFUND_FENCE_URL", "real-service",
+                "REFUNDS_PROVIDERS_STRIPE_API_KEY", "a-key",
+                "TEST_REFUNDS_LEASE", "9s");
+
+        List<String> seen = in(home, command, shell)
+                .lines()
+                .filter(line -> line.matches("(?i)(TEST_)?(TEMPORAL|REFUND)\\w+=.*"))
+                .toList();
+
+        assertThat(seen)
+                .contains("TEST_REFUNDS_LEASE=9s", "TEMPORAL_CONFIG_FILE=/no/such/file")
+                .noneMatch(line -> line.contains("real-"));
+        assertThat(seen.contains("REFUNDS_PROVIDERS_STRIPE_API_KEY=a-key")).isEqualTo(command.contains("--provider"));
+    }
+
+    @Test
+    void named_test_that_has_not_run_fails(@TempDir Path home) throws Exception {
+        project(home, """
+        mkdir -p engine/target
+        case $* in *A#right*) echo '<testcase/>' >engine/target/TEST-A.xml && touch -t 209901010000 engine/target/TEST-A.xml ;; esac
+        """);
+
+        assertThat(in(home, "test -Dtest=A#wrong")).contains("no test has run").endsWith("exit 1");
+        assertThat(in(home, "test -Dtest=A#right")).endsWith("exit 0");
     }
 
     @Test
@@ -181,7 +222,8 @@ class LauncherTest {
     }
 
     private static String in(Path home, String command, Map<String, String> environment) throws Exception {
-        ProcessBuilder run = new ProcessBuilder("sh", "refunds", command).directory(home.toFile());
+        ProcessBuilder run = new ProcessBuilder("sh", "refunds").directory(home.toFile());
+        run.command().addAll(List.of(command.split(" ")));
         run.environment().putAll(environment);
         run.environment().compute("PATH", (name, path) -> home.resolve("bin") + ":" + path);
         Process launcher = run.redirectErrorStream(true).start();

@@ -5,13 +5,12 @@ import dev.refundfence.app.cli.Main;
 import dev.refundfence.benchmark.BenchCommand;
 import dev.refundfence.services.ProductionVariables;
 import dev.refundfence.services.ServiceMissingException;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 
@@ -28,18 +27,24 @@ public final class DevMain {
     public static void main(String[] arguments) {
         OPEN_TELEMETRY_LOGGER.setLevel(Level.WARNING);
         Map<String, String> environment = Map.copyOf(System.getenv());
-        if (arguments.length > 0 && COMMANDS_WITH_OWN_SERVERS.contains(arguments[0])) {
-            List<String> ignored = new ArrayList<>(ProductionVariables.removeFromThisJvm());
-            if (arguments[0].equals("up") && Stream.of(arguments).anyMatch(word -> word.startsWith("--provider"))) {
-                // UpCommand takes that provider's variables from the copy above, so do not call them ignored.
-                ignored.removeIf(name -> name.startsWith("REFUNDS_PROVIDERS_"));
-            }
-            if (!ignored.isEmpty()) {
-                System.err.println("refunds: " + arguments[0] + " starts servers of its own, and ignores "
-                        + String.join(", ", ignored) + ". Other commands in this shell still use them.");
-            }
+        Main.execute(
+                () -> {
+                    requireNoProductionVariables(environment, List.of(arguments));
+                    return commandLine(environment);
+                },
+                arguments);
+    }
+
+    private static void requireNoProductionVariables(Map<String, String> environment, List<String> arguments) {
+        if (arguments.isEmpty() || !COMMANDS_WITH_OWN_SERVERS.contains(arguments.getFirst())) {
+            return;
         }
-        Main.execute(() -> commandLine(environment), arguments);
+        Map<String, String> checked = new HashMap<>(environment);
+        if (arguments.getFirst().equals("up") && arguments.stream().anyMatch(word -> word.startsWith("--provider"))) {
+            // UpCommand takes one provider's variables, and checks that they are those of a test account.
+            checked.keySet().removeIf(name -> name.startsWith("REFUNDS_PROVIDERS_"));
+        }
+        ProductionVariables.requireNoneIn(checked);
     }
 
     static CommandLine commandLine(Map<String, String> environment) {

@@ -55,7 +55,7 @@ final class UpCommand implements Callable<Integer> {
 
     private final Map<String, String> environment;
 
-    /** {@code environment} is that of the user's shell, with the variables of a real installation still in it. */
+    /** {@code environment} is that of the user's shell. With {@code --provider}, it may hold any provider's variables. */
     UpCommand(Map<String, String> environment) {
         this.environment = environment;
     }

@@ -30,13 +30,13 @@ record ProjectCopy(Path folder, int shopPort) {
         Files.writeString(copy.folder.resolve("refunds"), """
                 #!/bin/sh
                 export JDK_JAVA_OPTIONS=@.mvn/short-lived.options
-                exec java --add-opens=java.base/java.util=ALL-UNNAMED -cp '%s' %s "$@"
+                exec java -cp '%s' %s "$@"
                 """.formatted(
                         System.getProperty("java.class.path"), DevMain.class.getName()));
         copy.run("""
                 chmod +x refunds
                 mkdir -p .cache '%1$s/.cache/conda-forge'
-                for shared in .mvn src .cache/conda-forge; do ln -s '%1$s'/$shared $shared; done
+                for shared in .mvn docker-compose.yml src .cache/conda-forge; do ln -s '%1$s'/$shared $shared; done
                 """.formatted(Folders.home()));
         return copy;
     }

@@ -27,9 +27,9 @@ class TestAccountIT {
                     .replace("sk_test_…", key)
                     .replace("pi_…", "pi_1");
 
-            // The application would not start if it got either of the last two.
+            // The application would not start if it got the Mollie key.
             String printed = project.run("export REFUNDS_PROVIDERS_STRIPE_BASE_URL=" + stripe.address()
-                    + " REFUNDS_PROVIDERS_MOLLIE_API_KEY=live_1 REFUNDS_LEASE=never\n" + commands);
+                    + " REFUNDS_PROVIDERS_MOLLIE_API_KEY=live_1\n" + commands);
             String request = printed.replaceFirst("(?s).*paste this:\n\n(.*?)\n\n.*", "$1");
             project.run("""
                     export no_proxy='*'

@@ -15,12 +15,6 @@ import org.testcontainers.utility.DockerImageName;
  * Each has a fixed port on the loopback address, so that it keeps its address when a test kills and restarts it.
  */
 final class Containers {
-    // docker-compose.yml names the same images; ComposeTest checks that.
-    static final String MYSQL_IMAGE =
-            "mysql:8.4.13@sha256:76f0358884cb92d9a086d24e5671c38048d3fef40f2588703d73eb55392d6b69";
-    static final String TEMPORAL_IMAGE =
-            "temporalio/temporal:1.7.0@sha256:9c5b386d86bca59ba08f32ddc4c51287351c8c616b6a8359f03e96a585e137f4";
-
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
     private Containers() {}
@@ -44,7 +38,7 @@ final class Containers {
         int port = Ports.reserveFreeIfZero(options.port());
         String password = Randoms.alphanumeric(24);
         // Testcontainers gives this password to MySQL's root too, which is the user that we log in as.
-        MySQLContainer container = new MySQLContainer(byDigest(MYSQL_IMAGE)).withPassword(password);
+        MySQLContainer container = new MySQLContainer(byDigest(ComposeFile.image("database"))).withPassword(password);
         container.setCommand(options.serverOptions().toArray(String[]::new));
         container.setPortBindings(List.of(loopbackBinding(port, MySQLContainer.MYSQL_PORT)));
         DatabaseAddress address = new DatabaseAddress(port, "root", password);
@@ -60,7 +54,7 @@ final class Containers {
         progress.say("temporal: starting a container; the first time, Docker downloads its image");
         int port = Ports.reserveFreeIfZero(options.port());
         int uiPort = Ports.reserveFreeIfZero(options.uiPort());
-        GenericContainer<?> container = new GenericContainer<>(byDigest(TEMPORAL_IMAGE));
+        GenericContainer<?> container = new GenericContainer<>(byDigest(ComposeFile.image("temporal")));
         container.setCommand(TemporalProcess.arguments("0.0.0.0", port, options.withUi() ? uiPort : 0)
                 .toArray(String[]::new));
         TemporalProcess.GO_ENVIRONMENT.forEach(container::addEnv);

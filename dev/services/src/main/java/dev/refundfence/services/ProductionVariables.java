@@ -1,7 +1,5 @@
 package dev.refundfence.services;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.InaccessibleObjectException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,12 +12,12 @@ import java.util.stream.Stream;
  * bench}.
  *
  * <p>Example: an operator's shell exports {@code TEMPORAL_ADDRESS} and {@code REFUNDS_PROVIDERS_STRIPE_API_KEY}. A test that inherited
- * them would overwrite the installation's records in Temporal, and could refund real payments. So each of those JVMs removes such
- * variables as its first step, and no {@link ChildProcess} inherits one.
+ * them would overwrite the installation's records in Temporal, and could refund real payments. So {@code ./refunds} starts those JVMs
+ * without such variables, a JVM that still has one refuses to go on, and no {@link ChildProcess} inherits one.
  */
 public final class ProductionVariables {
     // Every prefix that the application, the ledger, a client or one of their libraries reads. Spring also accepts
-    // lower case and dots.
+    // lower case and dots. The launcher has the same list.
     private static final Pattern SETTING_NAME = Pattern.compile(
             "(?i)(refunds|refund[._-]?fence|ledger|temporal|spring|springdoc|server|management|logging|otel)[._-].*");
 
@@ -34,43 +32,22 @@ public final class ProductionVariables {
 
     private ProductionVariables() {}
 
-    /** Removes the production variables from this map, adds {@link #IGNORE_SETTINGS_FILES}, and returns the removed names, sorted. */
-    static List<String> removeFrom(Map<String, String> environment) {
-        List<String> names = productionNamesIn(environment);
-        names.forEach(environment::remove);
+    /** Removes the production variables from this map, and adds {@link #IGNORE_SETTINGS_FILES}. */
+    static void removeFrom(Map<String, String> environment) {
+        productionNamesIn(environment).forEach(environment::remove);
         environment.putAll(IGNORE_SETTINGS_FILES);
-        return names;
     }
 
     /**
-     * Removes the production variables from {@link System#getenv}, and returns their names, sorted. Call it before any other thread reads
-     * the environment. Java has no API for this, so the JVM needs {@code --add-opens java.base/java.util=ALL-UNNAMED}, which pom.xml and
-     * {@code ./refunds} pass. A {@link ProcessBuilder} still passes the old variables on unless its {@code environment()} is called, so
-     * start services as a {@link ChildProcess}.
+     * Checks that this environment has no production variable.
      *
-     * @throws IllegalStateException if any is set and cannot be removed
+     * @throws IllegalArgumentException with their names, and without their values
      */
-    public static List<String> removeFromThisJvm() {
-        System.getenv().entrySet().stream()
-                .flatMap(ProductionVariables::settingPropertyNamesIn)
-                .forEach(System::clearProperty);
-        try {
-            // The field of Collections.UnmodifiableMap that holds the real map.
-            Field wrapped = System.getenv().getClass().getDeclaredField("m");
-            wrapped.setAccessible(true);
-            @SuppressWarnings("unchecked") // System.getenv() is an unmodifiable view of this map.
-            Map<String, String> environment = (Map<String, String>) wrapped.get(System.getenv());
-            return removeFrom(environment);
-        } catch (ReflectiveOperationException | InaccessibleObjectException reflectionDenied) {
-            List<String> names = productionNamesIn(System.getenv());
-            if (!names.isEmpty()) {
-                throw new IllegalStateException(
-                        "These variables may name a real installation: " + names
-                                + ". Unset them, or give the JVM the option"
-                                + " --add-opens=java.base/java.util=ALL-UNNAMED, with which it ignores them.",
-                        reflectionDenied);
-            }
-            return names;
+    public static void requireNoneIn(Map<String, String> environment) {
+        List<String> names = productionNamesIn(environment);
+        if (!names.isEmpty()) {
+            throw new IllegalArgumentException("These variables may name a real installation: " + names
+                    + ". Unset them. ./refunds does that for you, except for settings among a JVM's options.");
         }
     }
 

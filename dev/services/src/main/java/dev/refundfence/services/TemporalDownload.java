@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class TemporalDownload {
     /** The same version as in docker-compose.yml. */
-    static final String VERSION = "1.7.0";
+    static final String VERSION = ComposeFile.image("temporal").replaceFirst(".*?:(.*)@.*", "$1");
 
     /** Where a firewall drops packets, the downloader gives up only after 15 seconds. Not every start should wait for that. */
     private static final Duration RETRY_AFTER = Duration.ofHours(1);

@@ -15,10 +15,7 @@ final class TemporalProcess implements ServerControl {
      * Temporal server settings that differ from its defaults. Without the higher poll rate, each workflow step waits 50 ms. With one
      * partition, a task queue's rate limit is applied evenly, which a benchmark needs.
      */
-    static final List<String> DYNAMIC_CONFIG = List.of(
-            "history.transferProcessorMaxPollRPS=2000",
-            "matching.numTaskqueueReadPartitions=1",
-            "matching.numTaskqueueWritePartitions=1");
+    static final List<String> DYNAMIC_CONFIG = ComposeFile.optionValues("temporal", "--dynamic-config-value");
 
     /** Settings of the Go runtime that trade memory, up to 2 GiB, for fewer garbage collections. */
     static final Map<String, String> GO_ENVIRONMENT = Map.of("GOGC", "400", "GOMEMLIMIT", "2GiB");

@@ -1,24 +1,17 @@
 package dev.refundfence.services;
 
-import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A running Temporal server that we started. The refund workflow's search attributes are registered on it. Thread-safe. */
 public final class TemporalServer implements AutoCloseable {
-    /** The name and type of each search attribute that the refund workflow uses. A test compares them with the workflow's. */
-    public static final Map<String, String> SEARCH_ATTRIBUTES = Collections.unmodifiableMap(new TreeMap<>(Map.of(
-            "RefundState", "Keyword",
-            "RefundNextAction", "Keyword",
-            "RefundProvider", "Keyword",
-            "RefundCaller", "Keyword",
-            "RefundPaymentId", "Keyword",
-            "RefundWaitsFor", "Keyword",
-            "RefundAttempt", "Int",
-            "RefundBatch", "Int",
-            "RefundAmountMinor", "Int")));
+    /** The name and type of each search attribute that the refund workflow uses. */
+    public static final Map<String, String> SEARCH_ATTRIBUTES =
+            ComposeFile.optionValues("temporal", "--search-attribute").stream()
+                    .map(attribute -> attribute.split("=", 2))
+                    .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
     /** The id of the workflow in which the application records which database a Temporal namespace belongs to. */
     public static final String DATABASE_BINDING_WORKFLOW_ID = "refund-fence-database";

@@ -12,8 +12,8 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prepares every JVM that runs tests with this module on its class path, under Maven or in an IDE. It unsets the {@link
- * ProductionVariables} before the first test starts, and prints the name of each skipped test. JUnit finds it in {@code META-INF/services}.
+ * Prepares every JVM that runs tests with this module on its class path, under Maven or in an IDE. It runs no test while
+ * {@link ProductionVariables} are set, and prints the name of each skipped test. JUnit finds it in {@code META-INF/services}.
  */
 public final class TestSession implements TestExecutionListener {
     // Surefire writes System.out and System.err into a file, but shows the process's own standard error on the console.
@@ -23,10 +23,10 @@ public final class TestSession implements TestExecutionListener {
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         try {
-            ProductionVariables.removeFromThisJvm();
-        } catch (RuntimeException stillThere) {
+            ProductionVariables.requireNoneIn(System.getenv());
+        } catch (IllegalArgumentException found) {
             // JUnit would only log a listener's exception, and go on with the tests.
-            announce("no test is run: " + stillThere.getMessage());
+            announce("no test is run: " + found.getMessage());
             System.exit(1);
         }
         // Make Folders cache the project's root now, before any test changes the system property refunds.home from

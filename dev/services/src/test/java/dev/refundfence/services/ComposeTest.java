@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -96,18 +95,10 @@ class ComposeTest {
     }
 
     @Test
-    void database_and_temporal_run_with_the_settings_of_up() {
+    void database_runs_with_the_settings_of_up() {
         assertThat(strings(services.get("database").get("command")))
                 .containsExactlyInAnyOrderElementsOf(
                         DatabaseOptions.persistent(Path.of("any")).serverOptions());
-        List<String> temporal = new ArrayList<>();
-        TemporalServer.SEARCH_ATTRIBUTES.forEach(
-                (name, type) -> temporal.add("--search-attribute=" + name + "=" + type));
-        TemporalProcess.DYNAMIC_CONFIG.forEach(setting -> temporal.add("--dynamic-config-value=" + setting));
-        assertThat(strings(services.get("temporal").get("command"))).containsAll(temporal);
-        assertThat(services.get("database").get("image")).isEqualTo(Containers.MYSQL_IMAGE);
-        assertThat(services.get("temporal").get("image")).isEqualTo(Containers.TEMPORAL_IMAGE);
-        assertThat(Containers.TEMPORAL_IMAGE).contains(":" + TemporalDownload.VERSION + "@");
     }
 
     @Test

@@ -15,8 +15,6 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Each case runs in a JVM of its own, which is started as from an operator's shell. */
 class ProductionVariablesTest {
-    private static final String OPENS = "--add-opens=java.base/java.util=ALL-UNNAMED";
-
     private static final Map<String, String> OPERATORS_SHELL = Map.of(
             "TEMPORAL_ADDRESS", "real-temporal",
             "TEMPORAL_CONFIG_FILE", "real-file",
@@ -29,12 +27,11 @@ class ProductionVariablesTest {
             "JAVA_TOOL_OPTIONS", "-Drefunds.db.url=real-property",
             "HTTPS_PROXY", "a-proxy");
 
-    /** Starts JUnit as Surefire or an IDE does, and prints what a test would see. */
+    /** Starts JUnit as Surefire or an IDE does. */
     static final class TestJvm {
         public static void main(String[] arguments) {
             LauncherFactory.create()
                     .execute(LauncherDiscoveryRequestBuilder.request().build());
-            System.out.println(System.getenv() + " " + System.getProperty("refunds.db.url"));
         }
     }
 
@@ -48,18 +45,10 @@ class ProductionVariablesTest {
     }
 
     @Test
-    void a_test_sees_no_variable_of_a_real_installation() throws Exception {
-        assertThat(java(OPENS, TestJvm.class.getName()))
-                .contains("HTTPS_PROXY=a-proxy")
-                .doesNotContain("real-")
-                .endsWith("exit 0");
-    }
-
-    @Test
-    void a_jvm_that_cannot_remove_them_runs_no_test_and_prints_no_value() throws Exception {
+    void a_jvm_that_has_them_runs_no_test_and_prints_no_value() throws Exception {
         assertThat(java(TestJvm.class.getName()))
-                .contains("TEMPORAL_ADDRESS", "Unset them", OPENS)
-                .doesNotContain("real-")
+                .contains("TEMPORAL_ADDRESS", "JAVA_TOOL_OPTIONS", "Unset them")
+                .doesNotContain("real-", "HTTPS_PROXY")
                 .endsWith("exit 1");
     }
 
