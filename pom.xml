@@ -75,6 +75,7 @@
     <htmx.version>2.0.10</htmx.version>
     <playwright.version>1.64.0</playwright.version>
     <axe.version>4.11.3</axe.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <archunit.version>1.5.0</archunit.version>
     <javaparser.version>3.27.1</javaparser.version>
     <jacoco.version>0.8.16</jacoco.version>

@@ -45,6 +45,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- A receiver of webhooks for the tests. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-http</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <!-- A real database server for the tests. -->

@@ -94,7 +94,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     SeenNonces.class,
     ProviderControls.class
 })
-class StoreConfiguration {
+public class StoreConfiguration {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreConfiguration.class);
 

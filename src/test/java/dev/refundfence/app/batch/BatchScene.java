@@ -1,6 +1,5 @@
 package dev.refundfence.app.batch;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.refundfence.app.startup.DatabaseStartup;
@@ -11,15 +10,14 @@ import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,7 +31,6 @@ final class BatchScene implements AutoCloseable {
     // More than two tickets, so that no provider would refuse a second refund for its amount.
     private static final long CAPTURED_MINOR = 10_000;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
-    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(3);
 
     final Stack stack;
     final BatchClient batches;
@@ -128,18 +125,7 @@ final class BatchScene implements AutoCloseable {
 
     /** Waits until the count is zero or less. Fails only if it stops falling, so that a slow machine does not fail the test. */
     static void awaitZero(String what, LongSupplier count) {
-        long least = Long.MAX_VALUE;
-        Instant limit = Instant.MAX;
-        for (long left = count.getAsLong(); left > 0; left = count.getAsLong()) {
-            if (left < least) {
-                least = left;
-                limit = Instant.now().plus(LONGEST_STANDSTILL);
-            }
-            assertThat(Instant.now())
-                    .as("%d %s, and the number is not falling", left, what)
-                    .isBefore(limit);
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Waits.awaitZero(what, POLL_INTERVAL, count);
     }
 
     static Batch require(BatchClient.Result answer) {

@@ -10,11 +10,10 @@ import dev.refundfence.app.support.Shop;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SubmitIT {
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(200);
-    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2);
 
     @TempDir
     private Path home;
@@ -126,17 +124,6 @@ class SubmitIT {
 
     /** Waits until the count is reached. Fails only if it stops rising, so that a slow machine does not fail the test. */
     private static void awaits(long wanted, LongSupplier counted) {
-        long before = -1;
-        Instant limit = Instant.MAX;
-        for (long now = counted.getAsLong(); now < wanted; now = counted.getAsLong()) {
-            if (now > before) {
-                before = now;
-                limit = Instant.now().plus(LONGEST_STANDSTILL);
-            }
-            assertThat(Instant.now())
-                    .as("%d of %d, and no more come", now, wanted)
-                    .isBefore(limit);
-            LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
-        }
+        Waits.awaitZero("missing of " + wanted, BETWEEN_LOOKS, () -> wanted - counted.getAsLong());
     }
 }

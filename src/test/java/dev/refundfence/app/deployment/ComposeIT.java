@@ -98,8 +98,11 @@ class ComposeIT {
 
         var desk = DeskClient.logIn(
                 asCaller("printf %s $REFUND_FENCE_URL"), "operator", asCaller("printf %s $DESK_PASSWORD"));
-        assertThat(desk.open("/desk/refund?caller=shop&key=return-1").all("href=\"([^\"]*)/namespaces/default/"))
-                .containsOnly("http://" + address(StackPort.TEMPORAL_UI));
+        assertThat(desk.open("/desk/refund?caller=shop&key=return-1")
+                        .select("a[href*=/namespaces/default/]")
+                        .eachAttr("href"))
+                .isNotEmpty()
+                .allMatch(link -> link.startsWith("http://" + address(StackPort.TEMPORAL_UI) + "/namespaces/default/"));
     }
 
     @Test

@@ -14,10 +14,12 @@ import java.net.http.HttpResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.springframework.web.util.HtmlUtils;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.TextNode;
+import org.jsoup.select.Elements;
 
 /** An operator's session at the desk. Like a browser, it sends the hidden fields of the page that was read. */
 public final class DeskClient {
@@ -62,39 +64,43 @@ public final class DeskClient {
     /** A page as it was when it was read. */
     public final class Page {
 
-        private final String html;
+        private final Document html;
 
         private Page(String html) {
-            this.html = html;
+            this.html = Jsoup.parse(html);
         }
 
+        /** All text, with a blank in place of each tag. */
         public String text() {
-            return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " ")).replaceAll("\\s+", " ");
+            return html.nodeStream(TextNode.class)
+                    .map(TextNode::getWholeText)
+                    .collect(Collectors.joining(" ", " ", " "))
+                    .replaceAll("\\s+", " ");
         }
 
-        /** The first group of each match in the markup. */
-        public List<String> all(String pattern) {
-            return Pattern.compile(pattern)
-                    .matcher(html)
-                    .results()
-                    .map(found -> HtmlUtils.htmlUnescape(found.group(1)))
-                    .toList();
+        /** The elements that match this CSS selector. */
+        public Elements select(String selector) {
+            return html.select(selector);
+        }
+
+        /** The value of the first field whose value begins so. */
+        public String valueStartingWith(String start) {
+            return html.getElementsByAttributeValueStarting("value", start)
+                    .getFirst()
+                    .val();
         }
 
         public List<String> offered() {
-            return all("type=\"radio\"[^>]* value=\"(\\w+)");
+            return select("input[type=radio]").eachAttr("value");
         }
 
         /** Sends the form of this action, even if the page has none. {@code typed}: names and values in turn. */
         public Page send(String action, String... typed) {
             Map<String, String> fields = new HashMap<>();
-            fields.put("_csrf", all("name=\"_csrf\" value=\"([^\"]+)").getFirst());
-            for (String form : all("(?s)action=\"" + action + "\"(.*?)</form>")) {
-                Pattern.compile("type=\"hidden\" name=\"(\\w+)\" value=\"([^\"]*)")
-                        .matcher(form)
-                        .results()
-                        .forEach(field -> fields.put(field.group(1), field.group(2)));
-            }
+            fields.put("_csrf", html.expectFirst("input[name=_csrf]").val());
+            html.getElementsByAttributeValue("action", action)
+                    .select("input[type=hidden]")
+                    .forEach(field -> fields.put(field.attr("name"), field.val()));
             for (int i = 0; i < typed.length; i += 2) {
                 fields.put(typed[i], typed[i + 1]);
             }

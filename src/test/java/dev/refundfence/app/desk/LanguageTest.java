@@ -11,7 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("service")
 class LanguageTest {
 
-    private static final String LANGUAGE = "<html[^>]* lang=\"([^\"]+)";
     private static final String CHOOSE = "/desk/login/language";
 
     private final DeskFixture desk = DeskFixture.shared();
@@ -35,7 +34,8 @@ class LanguageTest {
     void the_browser_chooses_the_language(String accepted, String shown) {
         assertThat(DeskClient.stranger(desk.address, accepted)
                         .open("/desk/login")
-                        .all(LANGUAGE))
+                        .select("html")
+                        .eachAttr("lang"))
                 .containsExactly(shown);
     }
 
@@ -63,7 +63,7 @@ class LanguageTest {
         assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
         DeskClient.Page refused = form.decide("/desk/decide", "paid_another_way", "evidence", "");
         assertThat(refused.text()).contains("沒有儲存。請填寫佐證。");
-        assertThat(refused.all("<span lang=\"en\">([^<]*)")).contains("Evidence must not be empty.");
+        assertThat(refused.select("span[lang=en]").eachText()).contains("Evidence must not be empty.");
         assertThat(form.decide("/desk/decide", "paid_another_way").text()).contains("您的決定已儲存");
         assertThat(ann.open("/desk/nowhere").text()).contains("找不到", "工作台沒有這個網址的頁面");
     }

@@ -252,7 +252,7 @@ class OperatorCommandsTest {
 
         Supplier<String> decisionInBulk(String operator, long refund, String resolution) {
             Page list = desk.as(operator).open("/desk/many?cause=outcome_unknown");
-            String row = list.all("value=\"(shop/" + key(refund) + "/[^\"]+)").getFirst();
+            String row = list.valueStartingWith("shop/" + key(refund) + "/");
             return () -> answer(list.decide("/desk/many/decide", resolution, "selected", row));
         }
 

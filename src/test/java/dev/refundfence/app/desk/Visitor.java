@@ -8,8 +8,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
 import org.springframework.web.util.HtmlUtils;
 
 /** A browser whose cookies and headers a test may read and change. Unlike {@link DeskClient}, it follows no redirect. Thread-safe. */
@@ -45,12 +45,9 @@ public final class Visitor {
     }
 
     String csrfToken() {
-        return Pattern.compile("name=\"_csrf\" value=\"([^\"]+)")
-                .matcher(get("/desk/login").body())
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        return Jsoup.parse(get("/desk/login").body())
+                .expectFirst("input[name=_csrf]")
+                .val();
     }
 
     Reply send(String method, String path, String type, String body) {

@@ -6,6 +6,7 @@ import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.startup.SharedTables;
 import dev.refundfence.app.temporal.RealTemporal;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.common.v1.WorkflowExecution;
@@ -150,9 +151,7 @@ class StuckRunTest {
         Dispatcher dispatcher = scene.dispatcher(through);
         dispatcher.start();
         try {
-            while (!done.getAsBoolean()) {
-                Thread.sleep(10);
-            }
+            Waits.await().pollInterval(Duration.ofMillis(10)).until(done::getAsBoolean);
         } finally {
             dispatcher.stop();
         }

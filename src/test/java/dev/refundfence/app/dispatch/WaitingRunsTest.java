@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.temporal.RealTemporal;
+import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -59,13 +60,10 @@ class WaitingRunsTest {
 
     @Test
     @Tag("slow")
-    void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too_but_not_just_after_a_change()
-            throws InterruptedException {
+    void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too_but_not_just_after_a_change() {
         jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
-        while (!jobs.stream().allMatch(this::isListed)) {
-            Thread.sleep(20);
-        }
+        Waits.await().until(() -> jobs.stream().allMatch(this::isListed));
 
         refreshAllPages();
         assertThat(jobs).noneMatch(this::wasWoken);

@@ -3,29 +3,18 @@ package dev.refundfence.app.intake;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchFileService;
-import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.app.startup.StoreConfiguration;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.report.QueuePositions;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -33,9 +22,7 @@ import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.sql.SeenNonces;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -86,6 +73,7 @@ final class IntakeFixture implements AutoCloseable {
             })
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({
+        StoreConfiguration.class,
         IntakeConfiguration.class,
         CallersDocument.class,
         PaymentsController.class,
@@ -113,26 +101,17 @@ final class IntakeFixture implements AutoCloseable {
                 .run(settings());
     }
 
+    /** Replaces the application's beans that need Temporal, a provider, operators or a durable database. */
     private void registerBeans(GenericApplicationContext beans, Transactions transactions) {
-        RefundQueries refunds = new RefundQueries(transactions);
-        Payments payments = new Payments(transactions);
-        put(beans, RefundQueries.class, () -> refunds);
-        put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
-        put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
-        put(beans, Payments.class, () -> payments);
-        var providers = new Providers(Map.of("ledger", ledger()));
-        put(beans, Providers.class, () -> providers);
-        var registrations = new Registrations(transactions, providers);
-        put(beans, Registrations.class, () -> registrations);
-        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT);
-        put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));
-        put(beans, Cancellations.class, () -> new Cancellations(transactions));
-        put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-        put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
-        put(beans, BatchUploads.class, () -> new BatchUploads(transactions));
-        put(beans, BatchReports.class, () -> new BatchReports(transactions, new DailyLimits(Map.of())));
-        put(beans, Batches.class, () -> new Batches(transactions, StoreFixture.staff(Map.of(), Map.of())));
-        put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
+        beans.registerBean("dataSource", HikariDataSource.class, () -> pool);
+        beans.registerBean("transactions", Transactions.class, () -> transactions);
+        beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
+        beans.registerBean(
+                "refundIntake",
+                RefundIntake.class,
+                () -> StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT));
+        beans.registerBean(
+                "operatorPermissions", OperatorPermissions.class, () -> StoreFixture.staff(Map.of(), Map.of()));
     }
 
     private void hear(MetricEvent news) {
@@ -163,10 +142,6 @@ final class IntakeFixture implements AutoCloseable {
         return shared;
     }
 
-    private static <T> void put(GenericApplicationContext beans, Class<T> type, Supplier<T> bean) {
-        beans.registerBean(type, bean);
-    }
-
     private static ProviderGateway ledger() {
         return new LedgerProvider()
                 .open(new ProviderSettings(
@@ -179,6 +154,10 @@ final class IntakeFixture implements AutoCloseable {
 
     private static String[] settings() {
         List<String> settings = new java.util.ArrayList<>(List.of(
+                // Lazy, so that only the beans of the intake are made.
+                "--spring.main.lazy-initialization=true",
+                "--spring.main.allow-bean-definition-overriding=true",
+                "--refunds.db.request-timeout=2s",
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",

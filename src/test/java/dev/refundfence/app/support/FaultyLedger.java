@@ -4,12 +4,11 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
-import java.time.Duration;
-import java.time.Instant;
+import dev.refundfence.services.Waits;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
@@ -23,8 +22,6 @@ public record FaultyLedger(String caller, RestClient http) {
     private static final double RARELY = 0.03;
 
     private static final double OFTEN = 0.5;
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     /**
      * Replaces the fault plan with these faults, for this refund only.
@@ -73,16 +70,10 @@ public record FaultyLedger(String caller, RestClient http) {
     public void releaseDelayedRequest(String operationKey) {
         // A new plan ends the delay, and this fault's counter shows when the request was executed.
         inject(operationKey, "delay_after ms=1");
-        while (http.get()
-                        .uri("/ledger/_faults")
-                        .retrieve()
-                        .body(Plan.class)
-                        .faults()
-                        .getFirst()
-                        .injected()
-                == 0) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Waits.await()
+                .until(
+                        () -> http.get().uri("/ledger/_faults").retrieve().body(Plan.class),
+                        plan -> plan.faults().getFirst().injected() > 0);
     }
 
     /** Changes a refund at the ledger: {@code ok} or {@code failed} for a pending one, {@code return} for a booked one. */
@@ -105,21 +96,15 @@ public record FaultyLedger(String caller, RestClient http) {
 
     /** After a restart of the database, the ledger answers 503 until it has connected again. */
     private List<Movement> movements(String operationKey) {
-        Instant limit = Instant.now().plus(Duration.ofMinutes(1));
-        while (true) {
-            try {
-                return http.get()
-                        .uri("/ledger/_faults/movements?key={key}", keyOf(operationKey))
-                        .retrieve()
-                        .body(Movements.class)
-                        .items();
-            } catch (HttpServerErrorException.ServiceUnavailable away) {
-                if (Instant.now().isAfter(limit)) {
-                    throw away;
-                }
-                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-            }
-        }
+        return Waits.await()
+                .ignoreException(HttpServerErrorException.ServiceUnavailable.class)
+                .until(
+                        () -> http.get()
+                                .uri("/ledger/_faults/movements?key={key}", keyOf(operationKey))
+                                .retrieve()
+                                .body(Movements.class),
+                        Objects::nonNull)
+                .items();
     }
 
     /** The refund's provider key. */

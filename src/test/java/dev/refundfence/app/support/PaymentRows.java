@@ -1,20 +1,17 @@
 package dev.refundfence.app.support;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Waits;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -128,13 +125,7 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
 
     /** Waits for up to a minute. */
     public static void await(Supplier<String> what, BooleanSupplier condition) {
-        Instant limit = Instant.now().plus(Duration.ofMinutes(1));
-        while (!condition.getAsBoolean()) {
-            assertThat(Instant.now())
-                    .withFailMessage(() -> "waited for " + what.get())
-                    .isBefore(limit);
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-        }
+        Waits.awaitUntil(what, condition);
     }
 
     private void betweenClaims(Function<DSLContext, Boolean> change) {

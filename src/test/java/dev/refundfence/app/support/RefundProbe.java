@@ -3,6 +3,7 @@ package dev.refundfence.app.support;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.TemporalServer;
+import dev.refundfence.services.Waits;
 import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
@@ -18,7 +19,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.concurrent.locks.LockSupport;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -29,8 +29,6 @@ public final class RefundProbe implements AutoCloseable {
     private static final Duration UNTIL_REST = Duration.ofMinutes(3);
     /** How often to retry after a lock time-out of half a minute. */
     private static final int LOCK_RETRIES = 4;
-
-    private static final long POLL_INTERVAL = Duration.ofMillis(50).toNanos();
 
     private final String caller;
     private final JdbcClient owner;
@@ -89,17 +87,13 @@ public final class RefundProbe implements AutoCloseable {
 
     /** Waits until the refund is closed or in review and returns its status at that moment; a webhook may change it at once. */
     public Status awaitRest(String operationKey) {
-        long limit = System.nanoTime() + UNTIL_REST.toNanos();
-        while (true) {
-            Optional<Status> status = status(operationKey);
-            if (status.map(Status::isAtRest).orElse(false)) {
-                return status.get();
-            }
-            if (System.nanoTime() > limit) {
-                throw new IllegalStateException(operationKey + " did not come to rest: " + status);
-            }
-            LockSupport.parkNanos(POLL_INTERVAL);
-        }
+        return Waits.await()
+                .alias(operationKey + " comes to rest")
+                .atMost(UNTIL_REST)
+                .until(
+                        () -> status(operationKey),
+                        status -> status.map(Status::isAtRest).orElse(false))
+                .orElseThrow();
     }
 
     /** Terminates the workflow and ends the lease, as after a long outage of its worker. Ignores a refund that is not stored. */

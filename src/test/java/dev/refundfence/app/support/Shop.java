@@ -1,7 +1,5 @@
 package dev.refundfence.app.support;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.SigningInterceptor;
 import dev.refundfence.client.RefundClient;
@@ -16,6 +14,7 @@ import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.ConsistencyCheck.Inconsistency;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.Waits;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
@@ -27,9 +26,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.awaitility.core.ConditionTimeoutException;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -39,8 +38,6 @@ import org.springframework.web.client.RestClient;
 public final class Shop implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-
-    private static final Duration LONGEST_STANDSTILL = Duration.ofMinutes(2);
 
     private final String caller;
     private final HikariDataSource pool;
@@ -289,7 +286,7 @@ public final class Shop implements AutoCloseable {
     public void awaitIdle() {
         try {
             awaitZero("open refunds", this::open);
-        } catch (AssertionError standstill) {
+        } catch (ConditionTimeoutException standstill) {
             throw new AssertionError("still open:\n" + String.join("\n", firstOpenRefunds()), standstill);
         }
     }
@@ -306,18 +303,7 @@ public final class Shop implements AutoCloseable {
 
     /** Waits until the count is zero. Fails only if it stops falling, so that a slow machine does not fail the test. */
     public void awaitZero(String what, LongSupplier count) {
-        long before = Long.MAX_VALUE;
-        Instant limit = Instant.MAX;
-        for (long left = count.getAsLong(); left > 0; left = count.getAsLong()) {
-            if (left < before) {
-                before = left;
-                limit = Instant.now().plus(LONGEST_STANDSTILL);
-            }
-            assertThat(Instant.now())
-                    .as("%d %s, and the number is not falling", left, what)
-                    .isBefore(limit);
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Waits.awaitZero(what, POLL_INTERVAL, count);
     }
 
     public long unread() {
@@ -381,15 +367,10 @@ public final class Shop implements AutoCloseable {
 
     /** Waits up to a minute for the condition; {@code what} names it in the failure message. */
     public void await(String what, String operationKey, BooleanSupplier condition) {
-        Instant limit = Instant.now().plus(Duration.ofMinutes(1));
-        while (!condition.getAsBoolean()) {
-            assertThat(Instant.now())
-                    .withFailMessage(() -> "waited for %s of %s, which is %s by %s"
-                            .formatted(what, operationKey, stateAndReason(operationKey), attempts(operationKey)))
-                    .isBefore(limit);
-            // Sleep, to leave the processors to the application and the ledger.
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Waits.awaitUntil(
+                () -> "%s of %s, which is %s by %s"
+                        .formatted(what, operationKey, stateAndReason(operationKey), attempts(operationKey)),
+                condition);
     }
 
     private long successWebhooks(String operationKey) {

@@ -11,6 +11,7 @@ import dev.refundfence.http.webhook.Receiver.Arrival;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
 import dev.refundfence.http.webhook.WebhookSender;
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -145,10 +145,13 @@ class RelayTest {
             scene.oneMoreEventEach(refunds, number);
             receiver.awaitArrivals(refunds / 2);
         }
-        while (scene.standings().stream().anyMatch(event -> event.contains("waiting"))) {
-            scene.pauseIsOver();
-            LockSupport.parkNanos(50_000_000);
-        }
+        Waits.await().until(() -> {
+            boolean isDone = scene.standings().stream().noneMatch(event -> event.contains("waiting"));
+            if (!isDone) {
+                scene.pauseIsOver();
+            }
+            return isDone;
+        });
         instances.forEach(Relays::stop);
         assertThat(refused).isNotEmpty();
         assertThat(receiver.ids()).hasSize(refunds * events + refused.size());

@@ -14,6 +14,7 @@ import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.TemporalServer;
+import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundResult;
@@ -50,7 +51,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -106,13 +106,7 @@ final class WorkflowFixture implements AutoCloseable {
     }
 
     static void until(BooleanSupplier condition) {
-        long end = System.nanoTime() + LONG.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - end > 0) {
-                throw new AssertionError("the condition never held");
-            }
-            LockSupport.parkNanos(Duration.ofMillis(40).toNanos());
-        }
+        Waits.await().atMost(LONG).until(condition::getAsBoolean);
     }
 
     static RefundClient shop(WorkflowClient client) {

@@ -2,6 +2,7 @@ package dev.refundfence.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.URI;
@@ -11,7 +12,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -69,11 +69,11 @@ final class ExampleShop implements AutoCloseable {
     }
 
     void awaitOutcome(Return taken) throws IOException, InterruptedException {
-        Instant limit = Instant.now().plus(PATIENCE);
-        while (outcomes(taken).equals("[]")) {
-            assertThat(Instant.now()).as("the outcome of %s", taken).isBefore(limit);
-            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
-        }
+        Waits.await()
+                .alias("the outcome of " + taken)
+                .pollInterval(Duration.ofMillis(200))
+                .atMost(PATIENCE)
+                .until(() -> !outcomes(taken).equals("[]"));
     }
 
     /** What the listener has stored, as JSON. */

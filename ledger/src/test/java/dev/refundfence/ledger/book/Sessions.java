@@ -1,9 +1,8 @@
 package dev.refundfence.ledger.book;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.book.Bookkeeper.BookingResult;
+import dev.refundfence.services.Waits;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -75,16 +73,11 @@ public final class Sessions implements AutoCloseable {
 
     /** Waits until exactly {@code count} sessions of this schema are running a statement that contains {@code fragment}. */
     public List<Long> awaitSessionsIn(String fragment, int count) throws SQLException {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        List<Long> seen = sessionsIn(fragment);
-        while (seen.size() != count) {
-            assertThat(System.nanoTime())
-                    .as("sessions in \"" + fragment + "\": " + seen)
-                    .isLessThan(deadline);
-            LockSupport.parkNanos(Duration.ofMillis(5).toNanos());
-            seen = sessionsIn(fragment);
-        }
-        return seen;
+        return Waits.await()
+                .alias(count + " sessions in " + fragment)
+                .pollInterval(Duration.ofMillis(5))
+                .atMost(TIMEOUT)
+                .until(() -> sessionsIn(fragment), seen -> seen.size() == count);
     }
 
     /** Ends a session of the server, as a crash or an operator does. */

@@ -8,13 +8,13 @@ import dev.refundfence.services.ChildProcess;
 import dev.refundfence.services.DatabaseOptions;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.Progress;
+import dev.refundfence.services.Waits;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -124,11 +124,7 @@ class KilledTest {
     }
 
     private static void awaitAnswer(LedgerClient caller) {
-        long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        while (!answers(caller)) {
-            assertThat(System.nanoTime()).as("the ledger answers again").isLessThan(deadline);
-            LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-        }
+        Waits.await().alias("the ledger answers again").atMost(TIMEOUT).until(() -> answers(caller));
     }
 
     private static boolean answers(LedgerClient caller) {

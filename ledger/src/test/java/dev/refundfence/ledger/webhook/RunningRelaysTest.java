@@ -6,11 +6,10 @@ import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.ledger.TestLedger;
 import dev.refundfence.ledger.http.LedgerClient;
 import dev.refundfence.services.DatabaseServer;
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,10 +44,7 @@ class RunningRelaysTest {
                 assertThat(receiver.arrivals.getFirst().body()).contains("\"refunded_minor\":200");
                 assertThat(new EventRows(ledger, "other").states()).containsExactly("due 0 -");
                 // An arrival is counted before it is answered.
-                while (!log().contains("of shop not delivered")
-                        && !Thread.currentThread().isInterrupted()) {
-                    LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
-                }
+                Waits.await().until(() -> log().contains("of shop not delivered"));
                 receiver.behaviour = Receiver.status(204);
                 shop.refund("refund-2", "pay-1", 100);
                 receiver.awaitArrivals(1);

@@ -12,6 +12,7 @@ import dev.refundfence.app.desk.Visitor.Reply;
 import dev.refundfence.app.desk.login.FakeIssuer.Answer;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.SingleSignOn;
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -310,13 +310,6 @@ class SignOnAtTheDeskTest {
 
     /** Reads the page until it is as wanted, which takes a refresh. */
     private Reply await(Predicate<Reply> wanted) {
-        return Stream.generate(() -> {
-                    LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-                    return ann.get(PAGE);
-                })
-                .limit(1_000)
-                .filter(wanted)
-                .findFirst()
-                .orElseThrow();
+        return Waits.await().pollDelay(Duration.ofMillis(20)).until(() -> ann.get(PAGE), wanted);
     }
 }

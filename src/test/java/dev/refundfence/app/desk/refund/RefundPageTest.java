@@ -26,13 +26,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
+import org.jsoup.nodes.TextNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.StaticApplicationContext;
-import org.springframework.web.util.HtmlUtils;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.context.IExpressionContext;
 import org.thymeleaf.linkbuilder.StandardLinkBuilder;
@@ -188,11 +191,13 @@ class RefundPageTest {
                 List.of(),
                 CurrentUser.ATTRIBUTE,
                 SampleRefund.USER));
-        String html = ENGINE.process("refund", Set.of("main"), context)
-                .replaceAll("(?s)<details.*?</details>", "")
-                .replaceAll("\\s+", " ")
-                .replaceAll("</(h1|h2|p|dd|tr|li)>", "\n");
-        return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", " "))
+        Document html =
+                Jsoup.parse(ENGINE.process("refund", Set.of("main"), context).replaceAll("\\s+", " "));
+        html.select("details").remove();
+        html.select("h1, h2, p, dd, tr, li").forEach(line -> line.appendText("\n"));
+        return html.nodeStream(TextNode.class)
+                .map(TextNode::getWholeText)
+                .collect(Collectors.joining(" ", " ", " "))
                 .replaceAll(" +", " ")
                 .replaceAll(" ?\n[ \n]*", "\n");
     }

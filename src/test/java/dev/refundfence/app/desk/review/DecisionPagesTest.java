@@ -108,7 +108,7 @@ class DecisionPagesTest {
                         "perhaps for the same debt: "
                                 + desk.key(later).operationKey().value());
         assertThat(again.offered()).containsExactly("both_owed");
-        assertThat(again.all("name=\"evidence\"[^>]* value=\"([^\"]*)")).containsExactly("ticket 7");
+        assertThat(again.select("[name=evidence]").eachAttr("value")).containsExactly("ticket 7");
     }
 
     @Test
@@ -141,7 +141,7 @@ class DecisionPagesTest {
                 .contains("Payment by another way is not approved: €90.00")
                 .doesNotContain("Approve:");
         assertThat(ann.open("/desk").text()).contains(entry + " · shop · Ledger · yours");
-        assertThat(bob.open("/desk").all("href=\"([^\"]+)")).contains(page);
+        assertThat(bob.open("/desk").select("a").eachAttr("href")).contains(page);
         assertThat(bob.open("/desk/many?cause=proposed").text()).containsPattern(entry + " .*Open it to approve it");
         Page difference = bob.open(page).send(APPROVE);
         assertThat(difference.text()).contains(APPLIED, "More was given back than paid: €5.00");
@@ -198,20 +198,18 @@ class DecisionPagesTest {
         Page list = ann.open("/desk/many?cause=outcome_unknown");
         assertThat(list.offered()).containsExactly("look_up_again", "send_again", "confirm_nothing_moved");
 
-        String row = list.all("value=\"(shop/" + key + "/[^\"]+)").getFirst();
+        String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
                         .text())
                 .contains("1 of 1 saved", "Waits for a second person");
 
         Page proposals = bob.open("/desk/many?cause=proposed");
-        String proposal = proposals
-                .all("value=\"(" + store.standing(refund).proposal() + "/[^\"]+)")
-                .getFirst();
+        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains(key + " Applied. Failed");
     }
 
     private static String option(Page page, String text) {
-        return page.all("<option value=\"(\\d+)\"[^>]*>[^<]*" + text).getFirst();
+        return page.select("option:containsOwn(" + text + ")").getFirst().val();
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,8 +11,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
-import java.util.concurrent.locks.LockSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,10 +54,13 @@ record OperatorHttpClient(int port, String operator, String secret) {
     long upload(String provider, String csv) {
         Response file = upload("/operator/v1/settlements/" + provider, "text/csv", csv);
         assertThat(file.status()).as(file.body().toString()).isIn(200, 202);
-        while (!file.body().path("state").asString().equals("done")) {
-            LockSupport.parkNanos(50_000_000);
-            file = get("/operator/v1/settlements/" + file.id());
-        }
+        Waits.await()
+                .atMost(Duration.ofMinutes(30))
+                .until(() -> get("/operator/v1/settlements/" + file.id())
+                        .body()
+                        .path("state")
+                        .asString()
+                        .equals("done"));
         return file.id();
     }
 
