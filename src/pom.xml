@@ -220,7 +220,14 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><forkCount>${large.module.forks}</forkCount></configuration>
       </plugin>
-      <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <forkCount>${end.to.end.forks}</forkCount>
+          <!-- Any order works. This one is the same on every machine. -->
+          <runOrder>alphabetical</runOrder>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 

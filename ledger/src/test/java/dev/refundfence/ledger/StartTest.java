@@ -27,6 +27,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** How the ledger starts, refuses to start, and verifies. */
 @Tag("service")
+@Tag("slow")
 class StartTest {
 
     @Test

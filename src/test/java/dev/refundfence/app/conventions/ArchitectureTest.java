@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks which packages may depend on which, and where each library may be used. */
+@Tag("slow")
 class ArchitectureTest {
 
     private static final String BASE = "dev.refundfence";

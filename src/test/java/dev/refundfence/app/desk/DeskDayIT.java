@@ -33,7 +33,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @EndToEndTest
 @Tag("long")
 @Tag("desk")
-@Order(1)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DeskDayIT {
 

@@ -28,8 +28,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 
 /** Temporal, the database or everything is down for a while. Long outages are made by moving the heartbeats into the past. */
 @EndToEndTest
-// Runs last, because Temporal loses all workflows.
-@Order(Integer.MAX_VALUE)
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
 class AwayIT {
@@ -52,9 +50,15 @@ class AwayIT {
                 stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
     }
 
+    /** The next class may begin once the application has reconnected to both servers, and pays again. */
     @AfterAll
     static void stop() {
-        shop.close();
+        try (Shop last = shop) {
+            last.capture("pay-back", 1500, "TWD");
+            assertThat(caller.refund("back", "pay-back", 600).brief()).isEqualTo("201 ready");
+            last.awaitState("back", "succeeded");
+            last.awaitIdle();
+        }
     }
 
     private void minutesPass(int minutes) {

@@ -75,6 +75,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void an_error_after_the_money_moved_is_no_failure_however_often_it_comes_again() {
         asked("error", "webhook_never", "answer_500 times=2", "hide");
 
@@ -86,6 +87,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_gateways_error_page_is_no_failure_and_neither_is_one_in_place_of_a_look_ups_answer() {
         asked(
                 "gateway",
@@ -101,6 +103,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_request_that_was_one_too_many_is_known_not_to_have_been_sent_and_is_sent_without_a_look_up() {
         asked("many", "answer_429 times=2");
 
@@ -110,6 +113,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
         asked("asked-much", "webhook_never", "cut_reply times=1", "answer_429 on=look_up times=1");
 
@@ -129,6 +133,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_look_up_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
         asked("found-amount", "webhook_never", "cut_reply times=1", "wrong_amount on=look_up by_minor=1");
         shop.awaitAttempt("found-amount", "reconcile mismatch");
@@ -153,6 +158,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_send_that_is_carried_out_after_it_was_sent_again_moves_nothing() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
@@ -180,6 +186,7 @@ class LyingLedgerIT {
     }
 
     @Test
+    @Tag("slow")
     void a_refund_that_is_pending_for_a_while_is_no_success_before_it_is_one() {
         asked("pends", "pend");
         shop.awaitAttempt("pends", "reconcile pending");

@@ -14,10 +14,12 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A payment that another transaction has locked delays only the requests about that payment. */
 @EndToEndTest
+@Tag("slow")
 class BusyPaymentIT {
     private static final String CALLER = "it-shop";
 

@@ -11,15 +11,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One list of a payment's refunds settles all that it shows, so a few large payments do not use up a provider's rate limit. */
 @EndToEndTest
 @Tag("slow")
-// Last of the classes that leave the servers running: if it fails, its look-ups go on for minutes.
-@Order(Integer.MAX_VALUE - 1)
 class LargePaymentsIT {
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
     /** Stripe lists the 900 refunds in ten pages. This leaves room for reading each payment several times. */

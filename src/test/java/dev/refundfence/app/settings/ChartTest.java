@@ -31,6 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Helm lints and renders the chart with the example's values, and with those that a test adds. No Kubernetes runs it. */
 @Tag("service")
+@Tag("slow")
 class ChartTest {
     private static final String POD = "/spec/template/spec";
     private static final String CONTAINER = POD + "/containers/0";

@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The servers, the ledger and the fake providers of every {@link EndToEndTest}; started on first use and stopped with the JVM. A class
- * that restarts a server needs a late {@code @Order}.
+ * The servers, the ledger and the fake providers of every {@link EndToEndTest}; started on first use and stopped with the JVM. Classes
+ * run in any order, so each leaves the servers running and no refund open.
  */
 public final class SharedStack {
     /** Where commands look for {@code .cache/stack}. */

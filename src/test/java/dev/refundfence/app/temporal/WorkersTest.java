@@ -45,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** The graceful stop of an instance, with the real workflow and store. */
 @Tag("service")
+@Tag("slow")
 class WorkersTest {
 
     @AutoClose

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** A long history goes on in a new run, and no wake-up is lost between the two runs. */
 @Tag("service")
 @Timeout(60)
+@Tag("slow")
 class ContinueAsNewTest {
 
     // The server asks for a new run at 4 MiB of history.

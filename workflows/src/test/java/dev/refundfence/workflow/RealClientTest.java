@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Timeout;
 /** The client against a real Temporal server that closes runs during requests, or is unavailable. */
 @Tag("service")
 @Timeout(60)
+@Tag("slow")
 class RealClientTest {
 
     private final Script script = new Script();

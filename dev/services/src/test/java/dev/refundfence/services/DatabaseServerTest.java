@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** On the server that this machine has. CI runs it on MySQL and on the embedded MariaDB. */
 @Tag("service")
+@Tag("slow")
 class DatabaseServerTest {
     @Test
     void application_has_no_right_until_the_migration_user_grants_it() throws SQLException {
@@ -68,7 +69,6 @@ class DatabaseServerTest {
     }
 
     @Test
-    @Tag("slow")
     void killed_server_comes_back_at_its_address_with_its_data(@TempDir Path folder) throws SQLException {
         try (DatabaseServer server = DatabaseServer.start(line -> {}, DatabaseOptions.durable(folder))) {
             SchemaAccess access = server.freshSchema();
@@ -83,7 +83,6 @@ class DatabaseServerTest {
     }
 
     @Test
-    @Tag("slow")
     void kept_folder_keeps_its_schema_and_belongs_to_one_run_at_a_time(@TempDir Path folder) throws SQLException {
         try (DatabaseServer first = DatabaseServer.start(line -> {}, DatabaseOptions.persistent(folder))) {
             SchemaAccess access = first.createSchema("kept");

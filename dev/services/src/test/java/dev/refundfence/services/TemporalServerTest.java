@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("service")
+@Tag("slow")
 class TemporalServerTest {
     @Test
     void shared_server_knows_the_search_attributes() {
@@ -49,7 +50,6 @@ class TemporalServerTest {
     }
 
     @Test
-    @Tag("slow")
     void killed_server_comes_back_at_its_address_with_its_ui(@TempDir Path folder) throws Exception {
         TemporalOptions place = new TemporalOptions(folder, 0, 0, TemporalOptions.Storage.MEMORY_WITH_UI);
         try (TemporalServer server = TemporalServer.start(line -> {}, place)) {

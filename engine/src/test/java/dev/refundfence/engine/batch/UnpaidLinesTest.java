@@ -268,6 +268,7 @@ class UnpaidLinesTest {
     }
 
     @Test
+    @Tag("slow")
     void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_refused() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
         IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));

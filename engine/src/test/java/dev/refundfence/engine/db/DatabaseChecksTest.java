@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
+@Tag("slow")
 class DatabaseChecksTest {
     static StoreFixture store;
 

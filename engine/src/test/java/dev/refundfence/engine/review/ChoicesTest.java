@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a {@link ReviewState} offers, and that a decision gets the answer that was announced. */
 @Tag("service")
+@Tag("slow")
 class ChoicesTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

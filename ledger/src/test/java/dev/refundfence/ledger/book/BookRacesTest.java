@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Races of two or three sessions, stepped by locks that the test holds. */
 @Tag("service")
+@Tag("slow")
 class BookRacesTest {
 
     // Fragments of the statements in the server's process list that show where a session waits.

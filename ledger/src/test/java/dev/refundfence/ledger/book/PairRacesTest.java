@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * usually matters.
  */
 @Tag("service")
+@Tag("slow")
 class PairRacesTest {
 
     /** The raced operations. All use one wallet, and all except DEBIT use the debit "pay-1" of 600. */

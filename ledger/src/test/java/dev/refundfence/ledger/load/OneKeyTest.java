@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many requests for one row at once: the test locks the row until all of them wait for it. */
 @Tag("service")
+@Tag("slow")
 class OneKeyTest {
 
     private static final int CALLERS = 50;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Webhook delivery on a real database and over real HTTP. */
 @Tag("service")
+@Tag("slow")
 class RelayRulesTest {
 
     private final TestLedger ledger = TestLedger.shared();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 /** The client times out when no worker runs. Temporal's own client would wait for ever. */
 @Tag("service")
 @Timeout(60)
+@Tag("slow")
 class ClientTimeoutTest {
 
     private static final Duration SHORT = Duration.ofMillis(500);
