@@ -1,10 +1,13 @@
 package dev.refundfence.demo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.cli.Main;
 import dev.refundfence.benchmark.BenchCommand;
 import dev.refundfence.services.ProductionVariables;
 import dev.refundfence.services.ServiceMissingException;
+import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,12 +30,13 @@ public final class DevMain {
     public static void main(String[] arguments) {
         OPEN_TELEMETRY_LOGGER.setLevel(Level.WARNING);
         Map<String, String> environment = Map.copyOf(System.getenv());
-        Main.execute(
-                () -> {
-                    requireNoProductionVariables(environment, List.of(arguments));
-                    return commandLine(environment);
-                },
-                arguments);
+        try {
+            requireNoProductionVariables(environment, List.of(arguments));
+        } catch (IllegalArgumentException found) {
+            System.exit(Main.printError(
+                    new PrintWriter(System.err, true, UTF_8), found.getMessage(), ExitStatus.USAGE_ERROR));
+        }
+        Main.execute(() -> commandLine(environment), arguments);
     }
 
     private static void requireNoProductionVariables(Map<String, String> environment, List<String> arguments) {
