@@ -3,6 +3,7 @@ package dev.refundfence.app.intake;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchFileService;
+import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.app.startup.StoreConfiguration;
@@ -36,7 +37,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The intake alone, over a real database and real HTTP, with the defaults of the application and without Temporal. */
@@ -53,11 +53,13 @@ final class IntakeFixture implements AutoCloseable {
     /** Every answer that was counted. */
     final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
 
-    private final DelegatingDataSource database = new DelegatingDataSource();
+    private final Transactions transactions;
     private volatile boolean losesDatabase;
 
     final JdbcClient sql;
+    /** The application's pool for requests that write. */
     final HikariDataSource pool;
+
     private final ConfigurableApplicationContext context;
 
     // Not a @Configuration, or the real application's component scan would pick it up.
@@ -91,19 +93,20 @@ final class IntakeFixture implements AutoCloseable {
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
                 access.user(),
                 List.of("%"));
-        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
-        database.setTargetDataSource(pool);
+        HikariDataSource background =
+                Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 2);
+        transactions = new Transactions(background, this::hear);
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(TestApplication.class)
-                .initializers(empty ->
-                        registerBeans((GenericApplicationContext) empty, new Transactions(database, this::hear)))
-                .run(settings());
+                .initializers(empty -> registerBeans((GenericApplicationContext) empty, background))
+                .run(settings(access));
+        pool = (HikariDataSource) context.getBean(RequestPools.class).writes();
     }
 
     /** Replaces the application's beans that need Temporal, a provider, operators or a durable database. */
-    private void registerBeans(GenericApplicationContext beans, Transactions transactions) {
-        beans.registerBean("dataSource", HikariDataSource.class, () -> pool);
+    private void registerBeans(GenericApplicationContext beans, HikariDataSource background) {
+        beans.registerBean("dataSource", HikariDataSource.class, () -> background);
         beans.registerBean("transactions", Transactions.class, () -> transactions);
         beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
         beans.registerBean(
@@ -118,7 +121,8 @@ final class IntakeFixture implements AutoCloseable {
         if (news instanceof MetricEvent.RefundRequested asked) {
             counted.add(asked.answer());
             if (losesDatabase) {
-                database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
+                // For the rest of this request.
+                transactions.beginRequest(new DriverManagerDataSource("jdbc:none"));
             }
         }
     }
@@ -130,7 +134,6 @@ final class IntakeFixture implements AutoCloseable {
             return request.get();
         } finally {
             losesDatabase = false;
-            database.setTargetDataSource(pool);
         }
     }
 
@@ -152,12 +155,14 @@ final class IntakeFixture implements AutoCloseable {
                         Map.of("secret", secretOf("ledger"))));
     }
 
-    private static String[] settings() {
+    private static String[] settings(SchemaAccess access) {
         List<String> settings = new java.util.ArrayList<>(List.of(
                 // Lazy, so that only the beans of the intake are made.
                 "--spring.main.lazy-initialization=true",
                 "--spring.main.allow-bean-definition-overriding=true",
-                "--refunds.db.request-timeout=2s",
+                "--refunds.db.url=" + access.url(),
+                "--refunds.db.user=" + access.user(),
+                "--refunds.db.password=" + access.password(),
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
@@ -191,6 +196,5 @@ final class IntakeFixture implements AutoCloseable {
     @Override
     public void close() {
         context.close();
-        pool.close();
     }
 }
