@@ -3,30 +3,19 @@ package dev.refundfence.app.intake;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.batch.BatchApi;
 import dev.refundfence.app.batch.BatchFileService;
-import dev.refundfence.app.limits.Bulkhead;
+import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
+import dev.refundfence.app.startup.StoreConfiguration;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
-import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.inbox.DisputeInbox;
-import dev.refundfence.engine.intake.Cancellations;
-import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
-import dev.refundfence.engine.intake.RefundRequests;
-import dev.refundfence.engine.intake.Registrations;
-import dev.refundfence.engine.report.OutcomeFeed;
-import dev.refundfence.engine.report.QueuePositions;
-import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -34,9 +23,7 @@ import dev.refundfence.provider.ledger.LedgerProvider;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import dev.refundfence.sql.SeenNonces;
 import java.net.URI;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -50,7 +37,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The intake alone, over a real database and real HTTP, with the defaults of the application and without Temporal. */
@@ -67,11 +53,13 @@ final class IntakeFixture implements AutoCloseable {
     /** Every answer that was counted. */
     final Queue<AcceptAnswer> counted = new ConcurrentLinkedQueue<>();
 
-    private final DelegatingDataSource database = new DelegatingDataSource();
+    private final Transactions transactions;
     private volatile boolean losesDatabase;
 
     final JdbcClient sql;
+    /** The application's pool for requests that write. */
     final HikariDataSource pool;
+
     private final ConfigurableApplicationContext context;
 
     // Not a @Configuration, or the real application's component scan would pick it up.
@@ -87,6 +75,7 @@ final class IntakeFixture implements AutoCloseable {
             })
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({
+        StoreConfiguration.class,
         IntakeConfiguration.class,
         CallersDocument.class,
         PaymentsController.class,
@@ -105,44 +94,36 @@ final class IntakeFixture implements AutoCloseable {
                 new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword()),
                 access.user(),
                 List.of("%"));
-        pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 16);
-        database.setTargetDataSource(pool);
+        HikariDataSource background =
+                Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "orders", 2);
+        transactions = new Transactions(background, this::hear);
         sql = JdbcClient.create(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
         context = new SpringApplicationBuilder(TestApplication.class)
-                .initializers(empty ->
-                        registerBeans((GenericApplicationContext) empty, new Transactions(database, this::hear)))
-                .run(settings());
+                .initializers(empty -> registerBeans((GenericApplicationContext) empty, background))
+                .run(settings(access));
+        pool = (HikariDataSource) context.getBean(RequestPools.class).writes();
     }
 
-    private void registerBeans(GenericApplicationContext beans, Transactions transactions) {
-        RefundQueries refunds = new RefundQueries(transactions);
-        Payments payments = new Payments(transactions);
-        put(beans, RefundQueries.class, () -> refunds);
-        put(beans, RefundSearch.class, () -> new RefundSearch(transactions));
-        put(beans, OutcomeFeed.class, () -> new OutcomeFeed(transactions));
-        put(beans, QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
-        put(beans, Payments.class, () -> payments);
-        var providers = new Providers(Map.of("ledger", ledger()));
-        put(beans, Providers.class, () -> providers);
-        var registrations = new Registrations(transactions, providers);
-        put(beans, Registrations.class, () -> registrations);
-        RefundIntake intake = StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT);
-        put(beans, RefundRequests.class, () -> new RefundRequests(intake, payments, registrations));
-        put(beans, Cancellations.class, () -> new Cancellations(transactions));
-        put(beans, Bulkhead.class, () -> new Bulkhead(Duration.ofSeconds(2)));
-        put(beans, DisputeInbox.class, () -> new DisputeInbox(transactions));
-        put(beans, BatchUploads.class, () -> new BatchUploads(transactions));
-        put(beans, BatchReports.class, () -> new BatchReports(transactions, new DailyLimits(Map.of())));
-        put(beans, Batches.class, () -> new Batches(transactions, StoreFixture.staff(Map.of(), Map.of())));
-        put(beans, SeenNonces.class, () -> new SeenNonces(transactions));
+    /** Replaces the application's beans that need Temporal, a provider, operators or a durable database. */
+    private void registerBeans(GenericApplicationContext beans, HikariDataSource background) {
+        beans.registerBean("dataSource", HikariDataSource.class, () -> background);
+        beans.registerBean("transactions", Transactions.class, () -> transactions);
+        beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
+        beans.registerBean(
+                "refundIntake",
+                RefundIntake.class,
+                () -> StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT));
+        beans.registerBean(
+                "operatorPermissions", OperatorPermissions.class, () -> StoreFixture.staff(Map.of(), Map.of()));
     }
 
     private void hear(MetricEvent news) {
         if (news instanceof MetricEvent.RefundRequested asked) {
             counted.add(asked.answer());
             if (losesDatabase) {
-                database.setTargetDataSource(new DriverManagerDataSource("jdbc:none"));
+                // For the rest of this request.
+                transactions.beginRequest(new DriverManagerDataSource("jdbc:none"));
             }
         }
     }
@@ -154,7 +135,6 @@ final class IntakeFixture implements AutoCloseable {
             return request.get();
         } finally {
             losesDatabase = false;
-            database.setTargetDataSource(pool);
         }
     }
 
@@ -164,10 +144,6 @@ final class IntakeFixture implements AutoCloseable {
             shared = new IntakeFixture(DatabaseServer.shared());
         }
         return shared;
-    }
-
-    private static <T> void put(GenericApplicationContext beans, Class<T> type, Supplier<T> bean) {
-        beans.registerBean(type, bean);
     }
 
     private static ProviderGateway ledger() {
@@ -180,8 +156,14 @@ final class IntakeFixture implements AutoCloseable {
                         Map.of("secret", secretOf("ledger"))));
     }
 
-    private static String[] settings() {
+    private static String[] settings(SchemaAccess access) {
         List<String> settings = new java.util.ArrayList<>(List.of(
+                // Lazy, so that only the beans of the intake are made.
+                "--spring.main.lazy-initialization=true",
+                "--spring.main.allow-bean-definition-overriding=true",
+                "--refunds.db.url=" + access.url(),
+                "--refunds.db.user=" + access.user(),
+                "--refunds.db.password=" + access.password(),
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
@@ -215,6 +197,5 @@ final class IntakeFixture implements AutoCloseable {
     @Override
     public void close() {
         context.close();
-        pool.close();
     }
 }

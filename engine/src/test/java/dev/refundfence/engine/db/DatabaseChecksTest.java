@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("service")
+@Tag("slow")
 class DatabaseChecksTest {
     static StoreFixture store;
 
