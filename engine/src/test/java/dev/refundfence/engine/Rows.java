@@ -255,8 +255,8 @@ public final class Rows {
 
     /** The counter of the only instance, which has made one commit at a time. A commit raises it unless it has another witness. */
     public long countedCommits() {
-        return transactions.read(
-                sql -> sql.fetchOptional(COMMIT_COUNTERS).map(row -> row.getCommits()).orElse(0L));
+        return transactions.read(sql ->
+                sql.fetchOptional(COMMIT_COUNTERS).map(row -> row.getCommits()).orElse(0L));
     }
 
     public void resumeSends() {

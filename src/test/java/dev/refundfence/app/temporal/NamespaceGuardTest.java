@@ -42,6 +42,11 @@ class NamespaceGuardTest {
         public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
             return record.replace(read, owner);
         }
+
+        @Override
+        public NamespaceBinding useSeal(String token, NamespaceBinding opener) {
+            return record.useSeal(token, opener);
+        }
     };
 
     private NamespaceGuard started(StoreFixture database) throws InterruptedException {

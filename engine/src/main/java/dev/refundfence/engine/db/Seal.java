@@ -55,7 +55,10 @@ public record Seal(
     public static Seal read(DSLContext sql) {
         Seal seal = sql.select(
                         DSL.when(
-                                DATABASE_SEAL.SEALED_AT.isNotNull().or(DATABASE_SEAL.SEALING_UNTIL.gt(DatabaseClock.NOW)),
+                                DATABASE_SEAL
+                                        .SEALED_AT
+                                        .isNotNull()
+                                        .or(DATABASE_SEAL.SEALING_UNTIL.gt(DatabaseClock.NOW)),
                                 DATABASE_SEAL.TOKEN),
                         DATABASE_SEAL.SEALED_AT,
                         DATABASE_SEAL.SEALED_SERVER)

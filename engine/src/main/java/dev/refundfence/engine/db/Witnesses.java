@@ -193,7 +193,8 @@ public final class Witnesses {
     /** A row of {@code commit_counters}. One transaction at a time uses it, so no commit waits for another. */
     private static final class Counter {
         final int slot;
-        // Also rises for a commit that fails. That commit may be stored after all, and must not hide the loss of the next.
+        // Also rises for a commit that fails. That commit may be stored after all, and must not hide the loss of the
+        // next.
         long issued;
         long confirmed;
 

@@ -120,7 +120,14 @@ final class DatabaseIdentityRow {
     NamespaceBinding toBinding(Heartbeat heartbeat, long bankTransfersSeen, Seal seal) {
         long transfers = Math.max(countBankTransfers(sql), row.getUnadopted() ? bankTransfersSeen : 0);
         return new NamespaceBinding(
-                describeSchema(), server, row.getEpoch(), heartbeat.instance(), heartbeat.beat(), transfers, false, seal.token());
+                describeSchema(),
+                server,
+                row.getEpoch(),
+                heartbeat.instance(),
+                heartbeat.beat(),
+                transfers,
+                false,
+                seal.token());
     }
 
     static int countBankTransfers(DSLContext sql) {
@@ -159,7 +166,9 @@ final class DatabaseIdentityRow {
     @Nullable
     PossibleLoss findLoss(Witnesses witnesses, Heartbeat heartbeat, @Nullable NamespaceBinding owner) {
         if (!isOnRecordedServer()) {
-            return new PossibleLoss("it is on another server (" + row.getServer() + " then, " + server + " now)", Set.of(heartbeat.instance()));
+            return new PossibleLoss(
+                    "it is on another server (" + row.getServer() + " then, " + server + " now)",
+                    Set.of(heartbeat.instance()));
         }
         return findMissingCommit(witnesses, heartbeat, owner);
     }

@@ -176,10 +176,14 @@ public final class FailoverMonitor {
         if ((found.state() == State.UNADOPTED || found.state() == State.ON_ANOTHER_SERVER) && owner != null) {
             askIfOriginalDatabaseIsInUse(entry, owner);
             witnesses.renewLease(started, settings.lease());
-        } else if (owner == null || owner.challenged() || owner.epoch() != ours.epoch() || !Objects.equals(owner.seal(), ours.seal())) {
+        } else if (owner == null
+                || owner.challenged()
+                || owner.epoch() != ours.epoch()
+                || !Objects.equals(owner.seal(), ours.seal())) {
             // If Temporal has lost its record of the database, we may be connected to an old primary. So sends wait for
             // the next check, which gives the instances on the new primary time to write that record again.
-            // After a move, no lease is renewed until the seal's token has left that record: a backup shows the token for ever.
+            // After a move, no lease is renewed until the seal's token has left that record: a backup shows the token
+            // for ever.
             if (replaceBinding(entry, ours) && !temporalLostBinding) {
                 witnesses.renewLease(started, settings.lease());
             }
@@ -236,7 +240,8 @@ public final class FailoverMonitor {
             case INTACT -> others.isRestartWaitOver() ? null : StandstillCause.DATABASE_RESTARTED;
             case SEALED, SEAL_USED -> StandstillCause.DATABASE_SEALED;
             case RESTORE_SUSPECTED -> StandstillCause.RESTORE_QUESTION_OPEN;
-            case ON_ANOTHER_SERVER, UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE -> StandstillCause.DATABASE_NOT_ADOPTED;
+            case ON_ANOTHER_SERVER, UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE ->
+                StandstillCause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isUsable()) {
             return found;
@@ -292,7 +297,8 @@ public final class FailoverMonitor {
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
         if (!nothingHasChanged) {
-            boolean areAllWitnessesKnown = lossAtRestart == null && gapStart == null && (entry == null || owner != null);
+            boolean areAllWitnessesKnown =
+                    lossAtRestart == null && gapStart == null && (entry == null || owner != null);
             if (areAllWitnessesKnown
                     && identity.hasMovedUnder(heartbeat.instance())
                     && identity.findMissingCommit(witnesses, heartbeat, owner) == null) {
@@ -321,7 +327,9 @@ public final class FailoverMonitor {
             others.markSilentInstancesGone(sql);
         }
         var found = new CheckResult(
-                identity.state(), nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal), owner);
+                identity.state(),
+                nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal),
+                owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
     }
 
@@ -343,8 +351,10 @@ public final class FailoverMonitor {
         } else {
             state = Objects.equals(owner.seal(), seal.token()) ? State.SEALED : State.SEAL_USED;
         }
-        boolean answeredElsewhere =
-                owner != null && lastBinding != null && !owner.equals(lastBinding) && !identity.containsHeartbeatOf(owner);
+        boolean answeredElsewhere = owner != null
+                && lastBinding != null
+                && !owner.equals(lastBinding)
+                && !identity.containsHeartbeatOf(owner);
         return new Comparison(new CheckResult(state, ours, owner), others, answeredElsewhere);
     }
 
@@ -553,13 +563,16 @@ public final class FailoverMonitor {
     private boolean adoptCompleteCopy(NamespaceBinding.VersionedBinding entry, NamespaceBinding ours, AuditInfo by) {
         if (!transactions.read(sql -> Objects.requireNonNull(DatabaseIdentityRow.read(sql))
                 .haveAllInstancesCheckedThisServer(ours.instance(), settings.lease()))) {
-            throw new MoveRefusedException("the database is on another server, and instances are still looking for their"
-                    + " commits there: repeat this in " + settings.lease().toSeconds() + " seconds");
+            throw new MoveRefusedException(
+                    "the database is on another server, and instances are still looking for their"
+                            + " commits there: repeat this in "
+                            + settings.lease().toSeconds() + " seconds");
         }
         return replaceBinding(entry, ours)
                 && transactions.run(sql -> {
                     DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
-                    var decision = new Action(by.operator(), Kind.ADOPT_DATABASE, null, "no commit is lost", by.reason());
+                    var decision =
+                            new Action(by.operator(), Kind.ADOPT_DATABASE, null, "no commit is lost", by.reason());
                     return identity.state() == State.ON_ANOTHER_SERVER && identity.server.equals(ours.server())
                             ? auditAndResumeSends(sql, identity, decision, by)
                             : TransactionResult.rollBack(false);

@@ -19,7 +19,14 @@ import org.jspecify.annotations.Nullable;
  * @param seal the token with which that database is sealed or being sealed for a planned move; null if there is none
  */
 public record NamespaceBinding(
-        String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged, @Nullable String seal) {
+        String tables,
+        String server,
+        long epoch,
+        String instance,
+        long beat,
+        long transfers,
+        boolean challenged,
+        @Nullable String seal) {
 
     /** Implementations are thread-safe, and throw {@link UnavailableException} if the record cannot be read or written. */
     public interface BindingStore {
@@ -49,7 +56,8 @@ public record NamespaceBinding(
     }
 
     NamespaceBinding withChallenge(long knownTransfers) {
-        return new NamespaceBinding(tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal);
+        return new NamespaceBinding(
+                tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal);
     }
 
     /** Names the schema and the server, for messages. */

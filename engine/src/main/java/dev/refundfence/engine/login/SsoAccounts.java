@@ -78,11 +78,14 @@ public final class SsoAccounts {
     // A transaction of its own: a duplicate leaves a shared lock, and two logins that went on to update would deadlock.
     // ON DUPLICATE KEY UPDATE is no way out, because MariaDB then demands the right to update every inserted column.
     private void insertWithoutRoles(Claims claims) {
-        writes.write(sql -> { Seal.ignore(sql); return sql.execute(
-                "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
-                issuer,
-                Sha256.hex(claims.subject()),
-                claims.person()); });
+        writes.write(sql -> {
+            Seal.ignore(sql);
+            return sql.execute(
+                    "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
+                    issuer,
+                    Sha256.hex(claims.subject()),
+                    claims.person());
+        });
     }
 
     /**

@@ -103,7 +103,17 @@ public record LostCommits(
         if (row == null) {
             // A new database, which no instance has checked yet.
             return new LostCommits(
-                    lossCheck(witnesses, sql.fetchValue(SERVER_START)), false, 0, 0, 0, null, null, null, null, null, null);
+                    lossCheck(witnesses, sql.fetchValue(SERVER_START)),
+                    false,
+                    0,
+                    0,
+                    0,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
         }
         boolean awaitsAdoption = row.get(DATABASE_IDENTITY.UNADOPTED);
         Instant lostUntil = row.get(DATABASE_IDENTITY.LOST_UNTIL);

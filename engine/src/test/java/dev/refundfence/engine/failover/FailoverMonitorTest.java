@@ -188,7 +188,8 @@ class FailoverMonitorTest {
 
     private void originalBeats(long beat) {
         registry.replace(
-                registry.read(), new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false, null));
+                registry.read(),
+                new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false, null));
     }
 
     @Test
@@ -328,8 +329,8 @@ class FailoverMonitorTest {
         store.rows.execute(PROMOTE);
         other.adopt(ADA, true);
         new ProviderControls(store.transactions).change("other", Change.PAUSE, ADA);
-        store.rows.execute(
-                "UPDATE commit_counters SET commits = commits - 1 WHERE instance = '" + store.transactions.witnesses().instance() + "'");
+        store.rows.execute("UPDATE commit_counters SET commits = commits - 1 WHERE instance = '"
+                + store.transactions.witnesses().instance() + "'");
 
         assertThat(watch.check().state()).isEqualTo(UNADOPTED);
     }
@@ -388,7 +389,8 @@ class FailoverMonitorTest {
     @Test
     void loss_begins_before_the_heartbeats_that_others_have_made_since() {
         store.rows.execute(REWIND + ", checked_at = '2000-01-01'");
-        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE, NULL)");
+        store.rows.execute(
+                "INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE, NULL)");
 
         watch.check();
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *     decision on it may be lost too, or its payment's id was corrected, so that a look-up can miss a lost send
  * @param mayRepeatLostRequest false if the refund was requested after operators had vouched that the callers have repeated their requests
  */
-public record FailoverDoubt(@Nullable Instant from, Instant until, boolean needsOperatorDecision, boolean mayRepeatLostRequest) {
+public record FailoverDoubt(
+        @Nullable Instant from, Instant until, boolean needsOperatorDecision, boolean mayRepeatLostRequest) {
 
     /** The time from which a look-up is sure to show a lost send. */
     public Instant lostSendVisibleFrom(ProviderContract contract) {
