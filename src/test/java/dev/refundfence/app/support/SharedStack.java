@@ -50,6 +50,14 @@ public final class SharedStack {
     /** An operator who may only read. */
     public static final Operator VIEWER = new Operator("viewer", SECRET + "viewer");
 
+    /** Operators with one role each. */
+    public static final Operator REVIEWER = new Operator("reviewer", SECRET + "reviewer");
+
+    public static final Operator APPROVER = new Operator("approver", SECRET + "approver");
+
+    /** An operator with both roles, who is limited to the caller {@code mover}. */
+    public static final Operator LIMITED = new Operator("limited", SECRET + "limited");
+
     public static final Stack STACK;
 
     static {
@@ -114,9 +122,12 @@ public final class SharedStack {
                                         "mover",
                                         "tickets",
                                         "thief"))
-                        .with("REFUNDS_OPERATORS_2_NAME", VIEWER.name())
-                        .with("REFUNDS_OPERATORS_2_PASSWORD", "{noop}" + VIEWER.secret())
-                        .with("REFUNDS_OPERATORS_2_ROLES_0", "viewer")
+                        .with(account(2, VIEWER, "viewer"))
+                        .with(account(3, REVIEWER, "reviewer"))
+                        .with(account(4, APPROVER, "approver"))
+                        .with(account(5, LIMITED, "reviewer,approver"))
+                        .with("REFUNDS_OPERATORS_5_CALLERS", "mover")
+                        .with("REFUNDS_CALLERS_MOVER_REQUESTSPERSECOND", "100000")
                         .with("SPRING_MAIN_CLOUD_PLATFORM", "kubernetes")
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         // With one approval limit, every currency needs one. Only that of CHF is ever reached.
@@ -143,6 +154,17 @@ public final class SharedStack {
     }
 
     private SharedStack() {}
+
+    private static Map<String, String> account(int index, Operator operator, String roles) {
+        String prefix = "REFUNDS_OPERATORS_" + index;
+        return Map.of(
+                prefix + "_NAME",
+                operator.name(),
+                prefix + "_PASSWORD",
+                "{noop}" + operator.secret(),
+                prefix + "_ROLES",
+                roles);
+    }
 
     private static String callers(String... callers) {
         return Stream.of(callers)
