@@ -27,12 +27,12 @@
     <!-- Transactions, their exceptions, and the table of used nonces. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-sql</artifactId></dependency>
     <!-- Wiring, configuration, health. -->
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <!-- The servlet types: a webhook is verified on its raw bytes. -->
     <dependency><groupId>org.apache.tomcat.embed</groupId><artifactId>tomcat-embed-core</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-validation</artifactId></dependency>
-    <!-- Part of that starter. They check the settings. -->
+    <!-- Part of that starter. They check the settings and the parameters of requests. -->
     <dependency><groupId>jakarta.validation</groupId><artifactId>jakarta.validation-api</artifactId></dependency>
     <dependency><groupId>org.hibernate.validator</groupId><artifactId>hibernate-validator</artifactId></dependency>
     <!-- Metrics and their Prometheus endpoint. -->
@@ -70,8 +70,10 @@
       <exclusions><exclusion><groupId>ognl</groupId><artifactId>ognl</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.thymeleaf</groupId><artifactId>thymeleaf-spring6</artifactId></dependency>
-    <!-- Tells an open page of the desk that it is out of date. Its version is also in DeskConfiguration. -->
+    <!-- Tells an open page of the desk that it is out of date. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>htmx.org</artifactId><version>${htmx.version}</version><scope>runtime</scope></dependency>
+    <!-- Finds its files without naming its version. -->
+    <dependency><groupId>org.webjars</groupId><artifactId>webjars-locator-lite</artifactId></dependency>
     <!-- Temporal's workers and client, with the standard Spring configuration. -->
     <dependency>
       <groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId>
@@ -203,6 +205,7 @@
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
         <executions>
+          <execution><id>build-info</id><goals><goal>build-info</goal></goals></execution>
           <execution>
             <id>repackage</id>
             <goals><goal>repackage</goal></goals>

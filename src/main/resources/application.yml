@@ -26,6 +26,8 @@ spring:
   servlet.multipart.enabled: false
   # No static files but the desk's: a path that no controller serves is a 404.
   web.resources.add-mappings: false
+  # The webjars locator would turn it on, and with it a filter that rewrites the pages' links.
+  web.resources.chain.enabled: false
   thymeleaf:
     prefix: classpath:/desk/templates/
     # A failure while rendering gives an error page instead of half a page.
@@ -38,7 +40,6 @@ server:
   forward-headers-strategy: none
   # A body is read before its sender is authenticated. This many of maximum size fit into half of a 512 MiB heap.
   tomcat.max-connections: 1000
-  error.include-message: never
 
 springdoc:
   # The operator API's document, behind the operators' login. CallersDocument serves the callers' at /v3/api-docs.

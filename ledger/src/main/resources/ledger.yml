@@ -4,7 +4,6 @@ server:
   port: 8090
   # Signatures authenticate but do not encrypt, so the default is loopback only.
   address: 127.0.0.1
-  error.include-message: never
   # Limits memory: a body is buffered before it is authenticated.
   tomcat.max-connections: 1000
 

@@ -1,4 +1,4 @@
-"""Signs every request that schemathesis makes, after it was made: so also the broken ones are authentic, and meet what is behind the door."""
+"""Signs every caller's request that schemathesis makes, after it was made: so also the broken ones are authentic, and meet what is behind the door."""
 import os
 import secrets
 
@@ -33,4 +33,17 @@ class Signed(AuthBase):
         return request
 
 
-schemathesis.auth.set_from_requests(Signed())
+@schemathesis.serializer("text/csv", "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")
+def as_file(context, value):
+    return value.data if hasattr(value, "data") else str(value).encode(errors="replace")
+
+
+@schemathesis.hook
+def before_call(context, case, kwargs):
+    # The operator API asks for this header even where there is no body.
+    if case.media_type is None and case.path.startswith("/operator/"):
+        case.headers["Content-Type"] = "application/json"
+
+
+if "REFUNDS_OPERATOR" not in os.environ:
+    schemathesis.auth.set_from_requests(Signed())

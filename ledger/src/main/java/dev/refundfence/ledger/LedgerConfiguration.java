@@ -2,11 +2,14 @@ package dev.refundfence.ledger;
 
 import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.http.CallerRequestLimits;
+import dev.refundfence.http.HandlerLookup;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.SignedPaths;
+import dev.refundfence.http.SignedRequestFilter;
+import dev.refundfence.http.StrictMvcConfiguration;
+import dev.refundfence.http.StrictQuery;
 import dev.refundfence.http.webhook.HttpWebhookSender;
 import dev.refundfence.http.webhook.Relay;
 import dev.refundfence.http.webhook.Relays;
@@ -24,16 +27,20 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.output.MigrateResult;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** The ledger's beans: booking, request authentication, webhook delivery and the database checks at start-up. */
@@ -43,6 +50,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @Import({
     ProblemErrorController.class,
     HeaderLimitFilter.class,
+    StrictMvcConfiguration.class,
     LedgerTransactions.class,
     Bookkeeper.class,
     Wallets.class,
@@ -53,15 +61,34 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 class LedgerConfiguration implements WebMvcConfigurer {
 
     @Bean
-    SignedPaths signedPaths(LedgerProperties.ValidatedSettings settings, SeenNonces nonces, Clock clock) {
-        return new SignedPaths(
-                "/ledger/v1/**",
-                new RequestAuthenticator(
-                        settings.verifier(),
-                        nonces::tryRecord,
-                        CallerRequestLimits.UNLIMITED,
-                        clock,
-                        RequestAuthenticator.BearerKeyResolver.NONE));
+    @ConditionalOnWebApplication
+    SignedRequestFilter signedRequests(
+            LedgerProperties.ValidatedSettings settings,
+            SeenNonces nonces,
+            Clock clock,
+            HandlerLookup handlers,
+            @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
+        var authenticator = new RequestAuthenticator(
+                settings.verifier(),
+                nonces::tryRecord,
+                CallerRequestLimits.UNLIMITED,
+                clock,
+                RequestAuthenticator.BearerKeyResolver.NONE);
+        return new SignedRequestFilter(authenticator, handlers, errors);
+    }
+
+    /** By name, so that Tomcat's start does not create the filter and with it the database's beans. */
+    @Bean
+    @ConditionalOnWebApplication
+    static DelegatingFilterProxyRegistrationBean signedPaths() {
+        var registration = new DelegatingFilterProxyRegistrationBean("signedRequests");
+        registration.addUrlPatterns("/ledger/v1/*");
+        return registration;
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(new StrictQuery()).addPathPatterns("/ledger/**");
     }
 
     @Bean

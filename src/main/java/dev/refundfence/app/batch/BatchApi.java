@@ -5,7 +5,6 @@ import dev.refundfence.app.batch.BatchResponse.BatchPreview;
 import dev.refundfence.app.batch.BatchResponse.BatchProgress;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.BatchResponse.LineResponse;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -28,13 +27,10 @@ import org.springframework.stereotype.Component;
 
 /**
  * The endpoints for batches (uploaded files of refunds) that the API for callers (client services) and the operator API share. A caller
- * finds only its own batches. Ids and query parameters arrive unvalidated, and every refusal is a {@link ProblemException}. Thread-safe.
+ * finds only its own batches. Ids arrive unvalidated, and every refusal is a {@link ProblemException}. Thread-safe.
  */
 @Component
 public final class BatchApi {
-    private static final int DEFAULT_PAGE_SIZE = 100;
-    private static final int MAX_PAGE_SIZE = 500;
-
     private final BatchFileService files;
     private final Batches batches;
     private final BatchReports reports;
@@ -64,10 +60,10 @@ public final class BatchApi {
         return toResponse(actor, findVisibleOrThrow(actor, id));
     }
 
-    public BatchPage list(Actor actor, @Nullable String limit, @Nullable String cursor) {
-        int size = parseLimit(limit);
-        List<Batch> page =
-                batches.list(actor.caller(), cursor == null ? null : Long.valueOf(parseCursor(cursor)), size);
+    public BatchPage list(Actor actor, BatchPageQuery query) {
+        int size = query.size();
+        String cursor = query.cursor();
+        List<Batch> page = batches.list(actor.caller(), cursor == null ? null : Long.valueOf(cursor), size);
         return new BatchPage(
                 page.stream()
                         .map(batch -> BatchResponse.of(batch, actor.operator() != null, null, null))
@@ -75,14 +71,11 @@ public final class BatchApi {
                 page.size() < size ? null : "" + page.getLast().id());
     }
 
-    public LinePage lines(
-            Actor actor, String id, @Nullable String verdict, @Nullable String limit, @Nullable String cursor) {
-        int size = parseLimit(limit);
+    public LinePage lines(Actor actor, String id, @Nullable LineVerdict verdict, BatchPageQuery query) {
+        int size = query.size();
+        String cursor = query.cursor();
         List<LineResult> page = reports.lines(
-                findVisibleOrThrow(actor, id).id(),
-                verdict == null ? null : parseVerdict(verdict),
-                cursor == null ? 0 : parseCursor(cursor),
-                size);
+                findVisibleOrThrow(actor, id).id(), verdict, cursor == null ? 0 : Integer.parseInt(cursor), size);
         return new LinePage(
                 page.stream().map(LineResponse::of).toList(),
                 page.size() < size ? null : "" + page.getLast().line());
@@ -165,36 +158,5 @@ public final class BatchApi {
 
     private static ProblemException notFound(String id) {
         return new ProblemException(RequestProblem.NOT_FOUND, "there is no batch " + id);
-    }
-
-    private static int parseLimit(@Nullable String limit) {
-        if (limit == null) {
-            return DEFAULT_PAGE_SIZE;
-        }
-        int size = limit.matches("\\d{1,9}") ? Integer.parseInt(limit) : 0;
-        if (size < 1 || size > MAX_PAGE_SIZE) {
-            throw invalidParameter("limit must be from 1 to " + MAX_PAGE_SIZE);
-        }
-        return size;
-    }
-
-    private static int parseCursor(String cursor) {
-        if (!cursor.matches("\\d{1,9}")) {
-            throw invalidParameter("cursor must be the next_cursor of the page before, or be left out");
-        }
-        return Integer.parseInt(cursor);
-    }
-
-    private static LineVerdict parseVerdict(String word) {
-        try {
-            return LowerCaseEnum.parse(LineVerdict.class, word);
-        } catch (IllegalArgumentException unknown) {
-            throw invalidParameter(
-                    "verdict must be ready, looks_repeated, known, duplicate, already_refunded, left_out or refused");
-        }
-    }
-
-    private static ProblemException invalidParameter(String detail) {
-        return new ProblemException(RequestProblem.PARAMETER_INVALID, detail);
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.cli;
 
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.app.text.TextTables;
+import dev.refundfence.http.BuildVersion;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "refunds",
         mixinStandardHelpOptions = true,
-        version = "refund-fence 0.2.0-SNAPSHOT",
+        versionProvider = Main.Version.class,
         description = "A refund processor that cannot pay twice.",
         subcommands = {
             Migrate.class,
@@ -52,6 +53,14 @@ import picocli.CommandLine.Spec;
 public final class Main implements Runnable {
     @Spec
     private CommandSpec spec;
+
+    static final class Version implements CommandLine.IVersionProvider {
+
+        @Override
+        public String[] getVersion() {
+            return new String[] {"refund-fence " + BuildVersion.get()};
+        }
+    }
 
     /** Runs the command and exits with its status. After {@code serve} the JVM keeps running. */
     public static void main(String[] arguments) {

@@ -100,7 +100,7 @@ final class SettlementCommand extends PrintingCommand {
             Optional.ofNullable(reason).ifPresent(Settlements::requireValidExplanation);
             Optional.ofNullable(since).ifPresent(Settlements::parseSince);
         } catch (ProblemException wrong) {
-            throw new IllegalArgumentException("--" + wrong.problem().detail(), wrong);
+            throw new IllegalArgumentException("--" + wrong.detail(), wrong);
         }
     }
 

@@ -30,13 +30,15 @@ import org.springframework.web.servlet.config.annotation.ResourceHandlerRegistry
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.i18n.AcceptHeaderLocaleResolver;
 import org.thymeleaf.spring6.view.ThymeleafViewResolver;
+import org.webjars.WebJarVersionLocator;
 
 /** Configures Spring MVC for the desk, the operators' web application. Nothing here affects a request outside {@code /desk}. */
 @Configuration(proxyBeanMethods = false)
 @Import(BacklogCounts.class)
 class DeskConfiguration implements WebMvcConfigurer {
 
-    private static final String HTMX_LOCATION = "classpath:/META-INF/resources/webjars/htmx.org/2.0.10/dist/";
+    private static final String HTMX_LOCATION =
+            "classpath:/" + new WebJarVersionLocator().fullPath("htmx.org", "dist/");
 
     @Bean
     static MessageSource messageSource() {

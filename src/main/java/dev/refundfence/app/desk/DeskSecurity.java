@@ -2,7 +2,6 @@ package dev.refundfence.app.desk;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.app.desk.batch.BatchFileController;
 import dev.refundfence.app.desk.login.DeskLogins;
 import dev.refundfence.app.desk.login.DeskSessions;
 import dev.refundfence.app.desk.login.LoginController;
@@ -15,7 +14,8 @@ import dev.refundfence.app.operator.AuthenticatedOperator;
 import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
-import dev.refundfence.http.Problem;
+import dev.refundfence.app.web.HandlerRules;
+import dev.refundfence.app.web.WebConfiguration;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -36,21 +36,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.AbstractHttpConfigurer;
-import org.springframework.security.config.annotation.web.configurers.AuthorizeHttpRequestsConfigurer;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.oauth2.client.registration.ClientRegistration;
 import org.springframework.security.oauth2.jwt.JwtDecoderFactory;
 import org.springframework.security.web.SecurityFilterChain;
-import org.springframework.security.web.access.WebInvocationPrivilegeEvaluator;
 import org.springframework.security.web.csrf.CookieCsrfTokenRepository;
 import org.springframework.security.web.csrf.CsrfException;
 import org.springframework.security.web.csrf.CsrfFilter;
@@ -59,8 +57,9 @@ import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWrite
 import org.springframework.session.web.http.SessionRepositoryFilter;
 import org.springframework.web.filter.CorsFilter;
 
-/** Who may do what under {@code /desk}, and the security headers of its pages. The roles are those of the operator API. */
+/** The security filters of {@code /desk}, and the security headers of its pages. Each handler names the roles that it needs. */
 @Configuration(proxyBeanMethods = false)
+@Import(WebConfiguration.class)
 class DeskSecurity {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeskSecurity.class);
@@ -74,67 +73,20 @@ class DeskSecurity {
     private final DeskSessions sessions;
     private final DeskLogins logins;
     private final ErrorPages errors;
-    private final WebInvocationPrivilegeEvaluator privileges;
+    private final HandlerRules rules;
     private final boolean allowPlainHttp;
 
     DeskSecurity(
             DeskSessions sessions,
             DeskLogins logins,
             ErrorPages errors,
-            @Lazy WebInvocationPrivilegeEvaluator privileges,
+            HandlerRules rules,
             RefundsProperties properties) {
         this.sessions = sessions;
         this.errors = errors;
         this.logins = logins;
-        this.privileges = privileges;
+        this.rules = rules;
         this.allowPlainHttp = properties.review().allowPlainHttp();
-    }
-
-    /** The roles that each path needs. A POST to a path that is not listed here is refused. */
-    private static void requireRoles(
-            AuthorizeHttpRequestsConfigurer<HttpSecurity>.AuthorizationManagerRequestMatcherRegistry paths) {
-        paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
-                .permitAll();
-        paths.requestMatchers(HttpMethod.GET, "/desk/**").authenticated();
-        paths.requestMatchers(HttpMethod.POST, "/desk/zone", "/desk/many/results")
-                .authenticated();
-        paths.requestMatchers(HttpMethod.POST, "/desk/decide", "/desk/many/decide", "/desk/payment/decide")
-                .hasAuthority("reviewer");
-        paths.requestMatchers(HttpMethod.POST, "/desk/approve", "/desk/many/approve")
-                .hasAuthority("approver");
-        paths.requestMatchers(
-                        HttpMethod.POST,
-                        "/desk/providers/resume",
-                        "/desk/providers/not-restored",
-                        "/desk/providers/gap/approve",
-                        "/desk/providers/topped-up")
-                .hasAuthority("approver");
-        paths.requestMatchers(
-                        HttpMethod.POST, "/desk/providers/pause", "/desk/providers/gap/reject", "/desk/many/clear/*")
-                .hasAnyAuthority("reviewer", "approver");
-        paths.requestMatchers(
-                        HttpMethod.POST, "/desk/new-refund/**", "/desk/providers/gap/accept", "/desk/reconciliation/*")
-                .hasAuthority("reviewer");
-        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/approve").hasAuthority("approver");
-        paths.requestMatchers(HttpMethod.POST, "/desk/approvals/reject", "/desk/reject")
-                .hasAnyAuthority("reviewer", "approver");
-
-        paths.requestMatchers(
-                        HttpMethod.POST,
-                        BatchFileController.UPLOAD_PATH,
-                        BatchFileController.COLUMNS_PATH,
-                        "/desk/batch/check-again")
-                .hasAuthority("reviewer");
-        paths.requestMatchers(HttpMethod.POST, "/desk/batch/approve", "/desk/batch/topped-up")
-                .hasAuthority("approver");
-        paths.requestMatchers(
-                        HttpMethod.POST,
-                        "/desk/batch/pause",
-                        "/desk/batch/resume",
-                        "/desk/batch/cancel",
-                        "/desk/batch/handled")
-                .hasAnyAuthority("reviewer", "approver");
-        paths.anyRequest().denyAll();
     }
 
     @Bean
@@ -143,6 +95,7 @@ class DeskSecurity {
     }
 
     @Bean
+    @Order(WebConfiguration.BEFORE_OTHER_PATHS)
     SecurityFilterChain deskFilters(HttpSecurity http) {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
         tokens.setCookieName("desk-csrf");
@@ -163,7 +116,11 @@ class DeskSecurity {
                 .addFilterAfter(this::guardRequest, HeaderWriterFilter.class)
                 .addFilterAfter(sessionFilter, CorsFilter.class)
                 .addFilterBefore(this::authenticate, CsrfFilter.class)
-                .authorizeHttpRequests(DeskSecurity::requireRoles)
+                .authorizeHttpRequests(
+                        paths -> paths.requestMatchers("/desk/login/**", "/desk/logout", "/desk/static/*")
+                                .access(rules.forAnybody())
+                                .anyRequest()
+                                .access(rules.forOperators()))
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(
                                 (request, response, refused) -> askForLogin(request, response))
                         .accessDeniedHandler(this::showAccessDenied))
@@ -193,8 +150,7 @@ class DeskSecurity {
             LOG.warn("A session could not be checked: {}", e.getMessage());
             failure = ErrorPages.databaseFailure(e);
         } catch (ProblemException refused) {
-            Problem problem = refused.problem();
-            failure = new ErrorPages.Failure(problem.status(), problem.code(), Message.of(problem));
+            failure = new ErrorPages.Failure(refused.status(), refused.code(), Message.of(refused));
         } catch (ServletException e) {
             if (response.isCommitted()) {
                 throw e;
@@ -259,11 +215,8 @@ class DeskSecurity {
         if (!UploadConfiguration.isUpload(request)) {
             return true;
         }
-        boolean hasRole = privileges.isAllowed(
-                "",
-                request.getServletPath(),
-                "POST",
-                SecurityContextHolder.getContext().getAuthentication());
+        boolean hasRole =
+                rules.allowsOperator(SecurityContextHolder.getContext().getAuthentication(), request);
         ErrorPages.Failure refusal = hasRole ? UploadConfiguration.sizeRefusal(request) : ErrorPages.MISSING_ROLE;
         if (refusal != null) {
             errors.write(request, response, refusal);

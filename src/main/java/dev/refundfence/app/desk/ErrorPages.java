@@ -24,10 +24,13 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.web.firewall.RequestRejectedException;
 import org.springframework.validation.BindException;
 import org.springframework.web.bind.ServletRequestBindingException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.ViewResolver;
 
@@ -76,18 +79,25 @@ class ErrorPages {
 
     @ExceptionHandler
     ModelAndView refused(ProblemException refused) {
-        int status = refused.problem().status();
-        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Message.of(refused.problem())));
+        int status = refused.status();
+        return page(new Failure(status, status == 404 ? "not_found" : "not_done", Message.of(refused)));
     }
 
     @ExceptionHandler({
         InvalidParameterException.class,
         ServletRequestBindingException.class,
         TypeMismatchException.class,
-        BindException.class
+        BindException.class,
+        HandlerMethodValidationException.class,
+        RequestRejectedException.class
     })
     ModelAndView malformedRequest() {
         return page(new Failure(400, "incomplete"));
+    }
+
+    @ExceptionHandler(AccessDeniedException.class)
+    ModelAndView denied() {
+        return page(MISSING_ROLE);
     }
 
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.springdoc.webmvc.api.MultipleOpenApiWebMvcResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -55,6 +56,7 @@ class CallersDocument {
 
     /** Needs no login, unlike springdoc's own paths, which are under {@code /operator/v1}. */
     @GetMapping(path = "/v3/api-docs", produces = "application/json")
+    @PreAuthorize("permitAll()")
     byte[] serve(HttpServletRequest request) throws IOException {
         return documents.openapiJson(request, "", GROUP, Locale.ENGLISH);
     }

@@ -3,37 +3,58 @@ package dev.refundfence.app.intake;
 import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.web.HandlerRules;
+import dev.refundfence.app.web.WebConfiguration;
 import dev.refundfence.http.ApiDocumentCustomizer;
+import dev.refundfence.http.HandlerLookup;
 import dev.refundfence.http.HeaderLimitFilter;
 import dev.refundfence.http.NoncePruning;
 import dev.refundfence.http.Nonces;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemErrorController;
 import dev.refundfence.http.RequestAuthenticator;
-import dev.refundfence.http.SignedPaths;
+import dev.refundfence.http.SignedRequestFilter;
+import dev.refundfence.http.StrictQuery;
 import dev.refundfence.signature.CallerSecrets;
 import dev.refundfence.signature.SignatureVerifier;
 import dev.refundfence.signature.SigningSecret;
 import dev.refundfence.sql.SeenNonces;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.springdoc.core.models.GroupedOpenApi;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.MediaType;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.authority.AuthorityUtils;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.authentication.preauth.PreAuthenticatedAuthenticationToken;
+import org.springframework.security.web.authentication.www.BasicAuthenticationFilter;
 import org.springframework.web.accept.HeaderContentNegotiationStrategy;
+import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.config.annotation.ContentNegotiationConfigurer;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 @Configuration(proxyBeanMethods = false)
-@Import({ProblemErrorController.class, HeaderLimitFilter.class})
+@Import({ProblemErrorController.class, HeaderLimitFilter.class, WebConfiguration.class})
 class IntakeConfiguration implements WebMvcConfigurer {
 
     /**
@@ -49,8 +70,38 @@ class IntakeConfiguration implements WebMvcConfigurer {
                 : List.of(MediaType.APPLICATION_JSON, MediaType.ALL)));
     }
 
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(new StrictQuery()).addPathPatterns("/v1/**");
+    }
+
+    /** Every request under {@code /v1} comes from an authenticated caller, which has the role {@code CALLER}. */
     @Bean
-    SignedPaths callerAuthentication(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
+    @Order(WebConfiguration.BEFORE_OTHER_PATHS)
+    SecurityFilterChain callerSecurity(
+            HttpSecurity http,
+            RequestAuthenticator authenticator,
+            HandlerLookup handlers,
+            HandlerRules rules,
+            @Qualifier("handlerExceptionResolver") HandlerExceptionResolver errors) {
+        return WebConfiguration.forPrograms(http)
+                .securityMatcher("/v1/**")
+                .addFilterAt(new SignedRequestFilter(authenticator, handlers, errors), BasicAuthenticationFilter.class)
+                .addFilterAfter(IntakeConfiguration::logInCaller, BasicAuthenticationFilter.class)
+                .authorizeHttpRequests(requests -> requests.anyRequest().access(rules.forAnybody()))
+                .build();
+    }
+
+    private static void logInCaller(ServletRequest verified, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String caller = Objects.requireNonNull(((HttpServletRequest) verified).getRemoteUser());
+        SecurityContextHolder.setContext(new SecurityContextImpl(new PreAuthenticatedAuthenticationToken(
+                caller, "", AuthorityUtils.createAuthorityList("ROLE_CALLER"))));
+        chain.doFilter(verified, response);
+    }
+
+    @Bean
+    RequestAuthenticator callerAuthenticator(RefundsProperties properties, SeenNonces nonces, Bulkhead bulkhead) {
         Map<String, List<SigningSecret>> secrets = new HashMap<>();
         Map<String, Integer> perSecond = new HashMap<>();
         Map<String, String> callersByKeyHash = new HashMap<>();
@@ -61,14 +112,12 @@ class IntakeConfiguration implements WebMvcConfigurer {
                     caller, CallerSecrets.read("refunds.callers", caller, callerSettings.secrets(), new ArrayList<>()));
             perSecond.put(caller, callerSettings.requestsPerSecond());
         });
-        return new SignedPaths(
-                "/v1/**",
-                new RequestAuthenticator(
-                        new SignatureVerifier(secrets, properties.signatureWindow()),
-                        new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
-                        new CallerRateLimiter(perSecond, bulkhead),
-                        Clock.systemUTC(),
-                        new BearerKeys(Map.copyOf(callersByKeyHash), properties.allowPlainHttpBearerKeys())));
+        return new RequestAuthenticator(
+                new SignatureVerifier(secrets, properties.signatureWindow()),
+                new CallerNonces(nonces, Nonces.retention(properties.signatureWindow())),
+                new CallerRateLimiter(perSecond, bulkhead),
+                Clock.systemUTC(),
+                new BearerKeys(Map.copyOf(callersByKeyHash), properties.allowPlainHttpBearerKeys()));
     }
 
     @Bean

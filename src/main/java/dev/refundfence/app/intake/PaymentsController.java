@@ -1,7 +1,5 @@
 package dev.refundfence.app.intake;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -24,25 +22,27 @@ import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.security.Principal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Registers, corrects and shows captured payments. */
 @RestController
 @RequestMapping("/v1/payments/{paymentId}")
+@PreAuthorize("hasRole('CALLER')")
 class PaymentsController {
 
     /** The most refunds shown with a payment. {@code GET /v1/refunds} lists all. */
@@ -163,10 +163,8 @@ class PaymentsController {
     @ApiResponse(responseCode = "200", description = "Already registered, and now up to date")
     @ApiResponse(responseCode = "201", description = "Registered")
     ResponseEntity<PaymentResponse> register(
-            @RequestAttribute(CALLER) String caller,
-            @RequestBody(required = true) PaymentBody body,
-            @PathVariable String paymentId) {
-        return toResponse(registrations.register(parseOrThrow(caller, paymentId, body)));
+            Principal caller, @RequestBody PaymentBody body, @PathVariable String paymentId) {
+        return toResponse(registrations.register(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
     /**
@@ -177,16 +175,15 @@ class PaymentsController {
     @PostMapping("/correction")
     @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
     ResponseEntity<PaymentResponse> correct(
-            @RequestAttribute(CALLER) String caller,
-            @RequestBody(required = true) PaymentBody body,
-            @PathVariable String paymentId) {
+            Principal caller, @RequestBody PaymentBody body, @PathVariable String paymentId) {
         if (body.earlierRefunds() != null) {
             throw StrictJson.invalid("earlier_refunds: a correction takes none; register them after it");
         }
-        if (payments.find(new Caller(caller), requireValidId(paymentId)).isEmpty()) {
+        if (payments.find(new Caller(caller.getName()), requireValidId(paymentId))
+                .isEmpty()) {
             throw notFound(paymentId);
         }
-        return toResponse(registrations.correct(parseOrThrow(caller, paymentId, body)));
+        return toResponse(registrations.correct(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
     private static ResponseEntity<PaymentResponse> toResponse(RegisterAnswer answer) {
@@ -204,11 +201,8 @@ class PaymentsController {
      */
     @PostMapping("/dispute")
     @Operation(operationId = "reportDispute", summary = "Set or clear a payment's dispute, or report one as lost")
-    PaymentResponse reportDispute(
-            @RequestAttribute(CALLER) String callerName,
-            @RequestBody(required = true) DisputeBody body,
-            @PathVariable String paymentId) {
-        Caller caller = new Caller(callerName);
+    PaymentResponse reportDispute(Principal sender, @RequestBody DisputeBody body, @PathVariable String paymentId) {
+        Caller caller = new Caller(sender.getName());
         String id = body.lostDisputeId();
         Long minor = body.lostMinor();
         if (minor != null && (id == null || minor < 1 || minor > Money.MAX_MINOR)) {
@@ -226,8 +220,8 @@ class PaymentsController {
     /** Shows a payment with its balance and its newest refunds. */
     @GetMapping
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
-    PaymentResponse show(@RequestAttribute(CALLER) String callerName, @PathVariable String paymentId) {
-        Caller caller = new Caller(callerName);
+    PaymentResponse show(Principal sender, @PathVariable String paymentId) {
+        Caller caller = new Caller(sender.getName());
         StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(paymentId));
         List<RefundResponse> newest =
                 refunds.page(RefundFilter.ofPayment(caller, paymentId), null, MAX_REFUNDS_SHOWN).items().stream()

@@ -1,7 +1,6 @@
 package dev.refundfence.app.intake;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
+import static dev.refundfence.http.IdempotencyKeyCheck.IDEMPOTENCY_KEY;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
@@ -18,7 +17,6 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.SignedPaths;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
@@ -29,28 +27,28 @@ import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Pattern;
+import java.security.Principal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.WebDataBinder;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.BindParam;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -61,6 +59,7 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 @RequestMapping("/v1/refunds")
+@PreAuthorize("hasRole('CALLER')")
 class RefundsController {
 
     private final RefundRequests requests;
@@ -121,10 +120,10 @@ class RefundsController {
     @ApiResponse(responseCode = "200", description = "Already accepted")
     @ApiResponse(responseCode = "201", description = "Accepted")
     ResponseEntity<RefundResponse> requestRefund(
-            @RequestAttribute(CALLER) String caller,
-            @RequestAttribute(name = SignedPaths.NONCE, required = false) @Nullable RequestNonce nonce,
+            Principal caller,
+            @RequestAttribute(name = RequestNonce.ATTRIBUTE, required = false) @Nullable RequestNonce nonce,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
-            @RequestBody(required = true) RefundBody body) {
+            @RequestBody RefundBody body) {
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
         if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
@@ -135,7 +134,7 @@ class RefundsController {
             throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
         }
         var request = new RefundRequest(
-                caller,
+                caller.getName(),
                 key,
                 paymentId,
                 Objects.requireNonNullElse(body.amountMinor(), 0L),
@@ -143,7 +142,7 @@ class RefundsController {
                 body.reason(),
                 body.metadata(),
                 Boolean.TRUE.equals(body.bulk()),
-                payment == null ? null : payment.toRequest(caller, paymentId),
+                payment == null ? null : payment.toRequest(caller.getName(), paymentId),
                 null,
                 null,
                 body.all(),
@@ -186,8 +185,8 @@ class RefundsController {
     /** Shows a refund, with its queue position if it waits to be sent. */
     @GetMapping("/{operationKey}")
     @Operation(operationId = "getRefund", summary = "Get a refund")
-    RefundResponse show(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundKey key = parseKey(caller, operationKey);
+    RefundResponse show(Principal caller, @PathVariable String operationKey) {
+        RefundKey key = parseKey(caller.getName(), operationKey);
         RefundQueries.RefundWithExtras found = orNotFound(refunds.find(key), operationKey);
         return RefundResponse.of(found, false, queuePositions.find(found.refund()));
     }
@@ -195,25 +194,16 @@ class RefundsController {
     /** Shows a refund's changes of state, its calls to the provider, and what the provider has reported. */
     @GetMapping("/{operationKey}/history")
     @Operation(operationId = "getRefundHistory", summary = "Get a refund's state changes, calls and evidence")
-    HistoryResponse showHistory(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundDetails details = refunds.details(parseKey(caller, operationKey));
+    HistoryResponse showHistory(Principal caller, @PathVariable String operationKey) {
+        RefundDetails details = refunds.details(parseKey(caller.getName(), operationKey));
         return HistoryResponse.of(orNotFound(details, operationKey));
-    }
-
-    /**
-     * Binds query parameters by constructor only. Otherwise Spring treats a parameter named {@code state[0]} as a property path, and fails
-     * before the query is validated.
-     */
-    @InitBinder
-    void bindByConstructorOnly(WebDataBinder binder) {
-        binder.setDeclarativeBinding(true);
     }
 
     /** Lists refunds, the newest first. */
     @GetMapping
     @Operation(operationId = "listRefunds", summary = "List refunds, newest first")
-    RefundPage list(@RequestAttribute(CALLER) String caller, @ParameterObject ListParameters query) {
-        RefundSearch.Page found = search.page(query.toFilter(caller), query.parseCursor(), query.pageSize());
+    RefundPage list(Principal caller, @Valid @ParameterObject ListParameters query) {
+        RefundSearch.Page found = search.page(query.toFilter(caller.getName()), query.parseCursor(), query.pageSize());
         return new RefundPage(
                 found.items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
@@ -227,8 +217,8 @@ class RefundsController {
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that its provider has not taken")
-    RefundResponse cancel(@RequestAttribute(CALLER) String caller, @PathVariable String operationKey) {
-        RefundKey key = parseKey(caller, operationKey);
+    RefundResponse cancel(Principal caller, @PathVariable String operationKey) {
+        RefundKey key = parseKey(caller.getName(), operationKey);
         return switch (cancellations.cancel(key)) {
             case CancelAnswer.Cancelled cancelled -> loadResponse(key, false);
             case CancelAnswer.AlreadyBegun begun ->
@@ -282,7 +272,7 @@ class RefundsController {
     record RefundPage(List<RefundResponse> items, @Nullable String nextCursor) {}
 
     /**
-     * The raw query parameters of the refund list.
+     * The query parameters of the refund list.
      *
      * @param state Only refunds in this state.
      * @param paymentId Only refunds of this payment.
@@ -297,47 +287,57 @@ class RefundsController {
      * @param cursor The {@code next_cursor} of the page before.
      */
     record ListParameters(
-            @Nullable String state,
-            @BindParam("payment_id") @Nullable String paymentId,
-            @Nullable String provider,
-            @BindParam("provider_refund_id") @Nullable String providerRefundId,
-            @BindParam("bank_reference") @Nullable String bankReference,
-            @BindParam("batch_id") @Nullable String batchId,
-            @BindParam("created_from") @Nullable String createdFrom,
-            @BindParam("created_before") @Nullable String createdBefore,
-            @Nullable String limit,
+            @Nullable RefundState state,
+
+            @BindParam("payment_id")
+            @Pattern(regexp = KEY, message = "must be " + OperationKey.FORMAT_DESCRIPTION)
+            @Nullable
+            String paymentId,
+
+            @Pattern(regexp = KEY, message = "must be a provider's name") @Nullable
+            String provider,
+
+            @BindParam("provider_refund_id")
+            @Pattern(regexp = "^[!-~]{1,255}$", message = "must be 1 to 255 printable characters without blanks")
+            @Nullable
+            String providerRefundId,
+
+            @BindParam("bank_reference")
+            @Pattern(regexp = "^[ -~]{1,255}$", message = "must be 1 to 255 printable characters")
+            @Nullable
+            String bankReference,
+
+            @BindParam("batch_id") @Nullable Long batchId,
+
+            @BindParam("created_from") @Pattern(regexp = TIME, message = TIME_RULE) @Nullable
+            String createdFrom,
+
+            @BindParam("created_before") @Pattern(regexp = TIME, message = TIME_RULE) @Nullable
+            String createdBefore,
+
+            @Range(min = 1, max = 500, message = "must be from {min} to {max}") @Nullable
+            Integer limit,
+
             @Nullable String cursor) {
 
-        private static final int DEFAULT_PAGE_SIZE = 100;
-        private static final int MAX_PAGE_SIZE = 500;
+        private static final String KEY = "^" + OperationKey.FORMAT_REGEX + "$";
+        // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
+        private static final String TIME = "^[12][0-9]{3}-.*$";
+        private static final String TIME_RULE = "must look like 2026-06-14 or 2026-06-14T09:30:00Z";
 
         RefundFilter toFilter(String caller) {
-            RefundState only = parseOrThrow(state, RefundState::of, "state must be one of " + stateNames());
-            var ids = new RefundFilter.Ids(
-                    requireValid(
-                            paymentId, OperationKey::isValid, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION),
-                    requireValid(
-                            providerRefundId,
-                            id -> id.matches("\\p{Graph}{1,255}"),
-                            "provider_refund_id must be 1 to 255 printable characters without blanks"),
-                    requireValid(
-                            bankReference,
-                            reference -> reference.matches("\\p{Print}{1,255}"),
-                            "bank_reference must be 1 to 255 printable characters"),
-                    parseOrThrow(batchId, Long::valueOf, "batch_id must be the id of a batch"));
-            String at = requireValid(provider, OperationKey::isValid, "provider must be a provider's name");
+            var ids = new RefundFilter.Ids(paymentId, providerRefundId, bankReference, batchId);
             Instant from = parseTime(createdFrom, "created_from");
             Instant before = parseTime(createdBefore, "created_before");
             return new RefundFilter(
-                    null, only == null ? Set.of() : Set.of(only), at, caller, null, false, from, before, ids);
+                    null, state == null ? Set.of() : Set.of(state), provider, caller, null, false, from, before, ids);
         }
 
         private static @Nullable Instant parseTime(@Nullable String text, String name) {
-            String errorMessage = name + " must look like 2026-06-14 or 2026-06-14T09:30:00Z";
-            // Only the years 1000 to 2999: Instant.parse also takes years that the database cannot compare.
-            String checked = requireValid(text, given -> given.matches("[12]\\d{3}-.*"), errorMessage);
             return parseOrThrow(
-                    checked, given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"), errorMessage);
+                    text,
+                    given -> Instant.parse(given.contains("T") ? given : given + "T00:00:00Z"),
+                    name + " " + TIME_RULE);
         }
 
         /** The parsed cursor; null for the first page. */
@@ -348,27 +348,7 @@ class RefundsController {
         }
 
         int pageSize() {
-            String wrong = "limit must be from 1 to " + MAX_PAGE_SIZE;
-            Integer given = parseOrThrow(limit, Integer::parseInt, wrong);
-            if (given == null) {
-                return DEFAULT_PAGE_SIZE;
-            }
-            if (given < 1 || given > MAX_PAGE_SIZE) {
-                throw new ProblemException(RequestProblem.PARAMETER_INVALID, wrong);
-            }
-            return given;
-        }
-
-        private static @Nullable String requireValid(
-                @Nullable String text, Predicate<String> isValid, String errorMessage) {
-            if (text != null && !isValid.test(text)) {
-                throw new ProblemException(RequestProblem.PARAMETER_INVALID, errorMessage);
-            }
-            return text;
-        }
-
-        private static String stateNames() {
-            return Arrays.stream(RefundState.values()).map(RefundState::word).collect(Collectors.joining(", "));
+            return limit == null ? 100 : limit;
         }
 
         private static <T> @Nullable T parseOrThrow(

@@ -5,20 +5,21 @@ import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.http.RequestAuthenticator;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
-import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Gives HTTP requests their own connection pools, with short time-outs. When the database blocks writes, background workers and write
  * requests exhaust their pools, but read requests still get a connection. Thread-safe.
  */
-public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor, AutoCloseable {
+public final class RequestPools implements Filter, AutoCloseable {
 
     private final Transactions transactions;
     private final HikariDataSource reads;
@@ -45,20 +46,14 @@ public final class RequestPools implements WebMvcConfigurer, HandlerInterceptor,
     }
 
     @Override
-    public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(this);
-    }
-
-    @Override
-    public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object target) {
-        transactions.beginRequest(RequestAuthenticator.isReadOnly(request) ? reads : writes);
-        return true;
-    }
-
-    @Override
-    public void afterCompletion(
-            HttpServletRequest request, HttpServletResponse response, Object target, @Nullable Exception failure) {
-        transactions.endRequest();
+    public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        transactions.beginRequest(RequestAuthenticator.isReadOnly((HttpServletRequest) request) ? reads : writes);
+        try {
+            chain.doFilter(request, response);
+        } finally {
+            transactions.endRequest();
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.refundfence.app.operator;
 
 import dev.refundfence.app.settings.RefundsProperties.Operator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
@@ -38,8 +39,16 @@ public record AuthenticatedOperator(String name, List<String> authorities) {
                 .toList();
     }
 
+    /** The roles get Spring Security's names, such as {@code ROLE_REVIEWER}. Whoever has a role is also a {@code VIEWER}. */
     public UsernamePasswordAuthenticationToken toAuthentication() {
+        List<String> roles = roles();
+        List<String> granted = authorities.stream()
+                .flatMap(authority -> roles.contains(authority)
+                        ? Stream.of("ROLE_VIEWER", "ROLE_" + authority.toUpperCase(Locale.ROOT))
+                        : Stream.of(authority))
+                .distinct()
+                .toList();
         return UsernamePasswordAuthenticationToken.authenticated(
-                name, null, AuthorityUtils.createAuthorityList(authorities));
+                name, null, AuthorityUtils.createAuthorityList(granted));
     }
 }

@@ -13,6 +13,7 @@ import org.springframework.security.authentication.AnonymousAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
 import org.springframework.web.servlet.HandlerMapping;
 
@@ -21,73 +22,15 @@ import org.springframework.web.servlet.HandlerMapping;
  * ({@code /desk}) and the operator API. For an operator who is limited to the caller {@code shop}:
  *
  * <ol>
- *   <li>a route that is not listed here is refused, such as the providers' page, the audit log and every new route;
+ *   <li>a handler without {@link CallerScoped} is refused, such as the providers' page, the audit log and every new route;
  *   <li>a request whose parameter or path variable {@code caller} names another caller is refused;
  *   <li>the rest runs with {@link VisibleCallers}, so that lists, search, batches and proposals have only the rows of {@code shop}.
  * </ol>
  */
 public final class CallerAccessInterceptor implements HandlerInterceptor {
 
-    // The path patterns that a limited operator may use, exactly as the controllers spell them. Add one only if rules 2
-    // and 3 above keep it away from other callers' data.
-    private static final Set<String> ALLOWED_ROUTES = Set.of(
-            "/desk",
-            "/desk/",
-            "/desk/news",
-            "/desk/zone",
-            "/desk/find",
-            "/desk/find.csv",
-            "/desk/refund",
-            "/desk/refund/news",
-            "/desk/decide",
-            "/desk/approve",
-            "/desk/reject",
-            "/desk/payment",
-            "/desk/payment/decide",
-            "/desk/new-refund",
-            "/desk/new-refund/provider",
-            "/desk/approval",
-            "/desk/approvals",
-            "/desk/approvals/approve",
-            "/desk/approvals/reject",
-            "/desk/many",
-            "/desk/many/decide",
-            "/desk/many/approve",
-            "/desk/many/results",
-            "/desk/many/clear/{cause:returned|unpaid|orphans|events}",
-            "/desk/batches",
-            "/desk/batches/new",
-            "/desk/batches/upload",
-            "/desk/batches/columns",
-            "/desk/batch",
-            "/desk/batch.csv",
-            "/desk/batch/progress",
-            "/desk/batch/lines",
-            "/desk/batch/approve",
-            "/desk/batch/pause",
-            "/desk/batch/resume",
-            "/desk/batch/handled",
-            "/desk/batch/check-again",
-            "/desk/batch/cancel",
-            "/operator/v1/api-docs",
-            "/operator/v1/reviews",
-            "/operator/v1/reviews/{caller}/{operationKey}/resolutions",
-            "/operator/v1/refunds",
-            "/operator/v1/refunds/{caller}/{operationKey}",
-            "/operator/v1/refunds/{caller}/{operationKey}/restart-workflow",
-            "/operator/v1/payments/{caller}/{paymentId}",
-            "/operator/v1/payments/{caller}/{paymentId}/resolutions",
-            "/operator/v1/resolutions/{id}/approve",
-            "/operator/v1/resolutions/{id}/reject",
-            "/operator/v1/batches",
-            "/operator/v1/batches/{id}",
-            "/operator/v1/batches/{id}/lines",
-            "/operator/v1/batches/{id}/result",
-            "/operator/v1/batches/{id}/start",
-            "/operator/v1/batches/{id}/check-again",
-            "/operator/v1/batches/{id}/pause",
-            "/operator/v1/batches/{id}/resume",
-            "/operator/v1/batches/{id}/cancel");
+    // Its handler is springdoc's, and so has no annotation of ours.
+    private static final String OPEN_API_PATH = "/operator/v1/api-docs";
 
     // Values of the parameter "cause" whose lists under /desk/many mix the entries of all callers, so a limited
     // operator is refused.
@@ -119,8 +62,9 @@ public final class CallerAccessInterceptor implements HandlerInterceptor {
         if (callers == null) {
             return true;
         }
-        if (!ALLOWED_ROUTES.contains(
-                        String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE)))
+        boolean isOpen = (handler instanceof HandlerMethod method && method.hasMethodAnnotation(CallerScoped.class))
+                || OPEN_API_PATH.equals(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
+        if (!isOpen
                 || pathAndParameterValues(request, "cause").anyMatch(CROSS_CALLER_CAUSES::contains)
                 || !pathAndParameterValues(request, "caller")
                         .allMatch(caller -> caller.isEmpty() || callers.contains(caller))) {

@@ -1,6 +1,5 @@
 package dev.refundfence.app.operator;
 
-import dev.refundfence.http.Problem;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.RequestReader;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,6 +9,7 @@ import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.ProblemDetail;
 
 /**
  * Security checks for every operator request. A logged-in browser also sends the password with requests from other sites (CSRF), so the
@@ -23,7 +23,7 @@ public final class RequestSecurityChecks {
     private RequestSecurityChecks() {}
 
     /** Refuses a request without TLS, because it carries a password or key, unless it comes directly from this machine. */
-    public static @Nullable Problem checkTls(HttpServletRequest request) {
+    public static @Nullable ProblemDetail checkTls(HttpServletRequest request) {
         InetAddress from = remoteAddress(request);
         // Tomcat removes a trusted proxy's forwarding header, so a remaining header means that an untrusted proxy sent
         // the request.
@@ -35,7 +35,7 @@ public final class RequestSecurityChecks {
                                 + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
     }
 
-    public static @Nullable Problem checkSameOrigin(HttpServletRequest request) {
+    public static @Nullable ProblemDetail checkSameOrigin(HttpServletRequest request) {
         String own = request.getScheme() + "://" + request.getHeader(HttpHeaders.HOST);
         boolean isSameOrigin = ALLOWED_FETCH_SITES.containsAll(Collections.list(request.getHeaders("Sec-Fetch-Site")))
                 && Collections.list(request.getHeaders(HttpHeaders.ORIGIN)).stream()
@@ -46,7 +46,7 @@ public final class RequestSecurityChecks {
     }
 
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
-    public static @Nullable Problem checkContentType(HttpServletRequest request) {
+    public static @Nullable ProblemDetail checkContentType(HttpServletRequest request) {
         boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
                 && (RequestReader.isCsv(request.getContentType()) || RequestReader.isExcel(request.getContentType()));
         return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())

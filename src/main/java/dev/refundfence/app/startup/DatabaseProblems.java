@@ -1,13 +1,15 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.ProblemResponses;
+import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
@@ -19,13 +21,16 @@ public class DatabaseProblems extends ProblemResponses {
 
     // Never claim that nothing was stored: a request can span several transactions, and the first may have committed.
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
-    ResponseEntity<Problem> databaseUnavailable(RuntimeException failure) {
+    void databaseUnavailable(RuntimeException failure, HttpServletResponse response) throws IOException {
         LOG.warn("A request failed on the database: {}", failure.getMessage());
         String why = failure instanceof DatabaseFailedException failed && failed.isPoolExhausted()
                 ? "all database connections are in use, and a part of the request may be done"
                 : "nobody knows whether it was stored";
-        return respond(
-                RequestProblem.DATABASE_UNAVAILABLE.toProblem(why + "; send the same request again to learn it"),
-                retryAfter(SHORT_RETRY_AFTER));
+        ProblemWriter.write(
+                response,
+                new ProblemException(
+                        RequestProblem.DATABASE_UNAVAILABLE,
+                        why + "; send the same request again to learn it",
+                        SHORT_RETRY_AFTER));
     }
 }

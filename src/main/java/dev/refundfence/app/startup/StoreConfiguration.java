@@ -62,6 +62,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.security.autoconfigure.web.servlet.SecurityFilterProperties;
+import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -116,6 +118,14 @@ class StoreConfiguration {
     @Bean
     RequestPools requestPools(RefundsProperties properties, Transactions transactions) {
         return DatabaseStartup.openForRequests(properties.db(), transactions);
+    }
+
+    /** Runs before Spring Security, which stores a caller's nonce. By name, so that Tomcat's start does not open the pools. */
+    @Bean
+    static DelegatingFilterProxyRegistrationBean requestPoolsFilter() {
+        var registration = new DelegatingFilterProxyRegistrationBean("requestPools");
+        registration.setOrder(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
+        return registration;
     }
 
     @Bean

@@ -27,6 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -90,6 +91,7 @@ class WebhookController {
      * @return 204, or 200 with the text that the provider expects.
      */
     @PostMapping("/webhooks/{provider}")
+    @PreAuthorize("permitAll()") // The provider's own reader authenticates the webhook below.
     ResponseEntity<String> receive(@PathVariable String provider, HttpServletRequest request) {
         Endpoint endpoint = endpoints.get(provider);
         if (endpoint == null) {

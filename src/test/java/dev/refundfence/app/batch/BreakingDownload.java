@@ -5,10 +5,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.EOFException;
 import java.io.IOException;
+import org.springframework.security.access.prepost.PreAuthorize;
 
 /** A controller whose download fails after the parameter {@code bytes}. The parameter {@code fault} is {@code bug} or {@code database}. */
 public class BreakingDownload {
 
+    @PreAuthorize("hasRole('VIEWER')")
     public void send(HttpServletRequest request, HttpServletResponse response) throws IOException {
         CsvDownload.send(response, "half.csv", bytes -> {
             bytes.write(new byte[Integer.parseInt(request.getParameter("bytes"))]);

@@ -78,11 +78,7 @@ final class IntakeFixture implements AutoCloseable {
             excludeName = {
                 "io.temporal.spring.boot.autoconfigure.ServiceStubsAutoConfiguration",
                 "io.temporal.spring.boot.autoconfigure.RootNamespaceAutoConfiguration",
-                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration",
-                // Spring Security's default would lock every endpoint. In the application, the operator API's rules
-                // replace it.
-                "org.springframework.boot.security.autoconfigure.web.servlet.ServletWebSecurityAutoConfiguration",
-                "org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration"
+                "io.temporal.spring.boot.autoconfigure.NonRootNamespaceAutoConfiguration"
             })
     @EnableConfigurationProperties(RefundsProperties.class)
     @Import({

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfo;
+import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -287,7 +289,7 @@ class IntakeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "payment_id=a%20b"})
+    @CsvSource({"limit=0", "limit=501", "limit=x", "cursor=x", "state=open", "state=", "batch_id=", "payment_id=a%20b"})
     @CsvSource({"status=failed", "paymentId=a", "state%5B0%5D=ready", "provider_refund_id=a&provider_refund_id=b"})
     @CsvSource({"created_from=yesterday", "created_from=2026-02-30", "created_before=%2B999999999-01-01"})
     void parameter_that_cannot_be_is_refused(String query) {
@@ -386,6 +388,34 @@ class IntakeTest {
                 .isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/v1/refunds, '', body_invalid",
+        "/v1/refunds, {, body_invalid",
+        "/v1/refunds?a=1, {}, parameter_invalid"
+    })
+    void invalid_refund_request_uses_up_its_nonce_too(String path, String body, String code) {
+        HttpRequest.Builder request =
+                shop.signed("POST", path, name, body).setHeader("Content-Type", "application/json");
+
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("400 " + code);
+        assertThat(IntakeClient.send(request).brief()).isEqualTo("401 replayed_request");
+    }
+
+    @Test
+    void handler_without_a_rule_is_denied_to_a_caller() throws NoSuchMethodException {
+        var mappings = fixture.bean("requestMappingHandlerMapping", RequestMappingHandlerMapping.class);
+        var mapping = RequestMappingInfo.paths("/v1/new")
+                .options(mappings.getBuilderConfiguration())
+                .build();
+        mappings.registerMapping(mapping, new Object(), Object.class.getMethod("toString"));
+        try {
+            assertThat(shop.get("/v1/new").brief()).isEqualTo("403 access_denied");
+        } finally {
+            mappings.unregisterMapping(mapping);
+        }
+    }
+
     @Test
     void request_that_is_played_again_is_refused_and_one_that_is_signed_again_is_answered() {
         shop.pay(pay, 100);
@@ -397,7 +427,7 @@ class IntakeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready"})
+    @ValueSource(strings = {"a%2Fb", "a%5Cb", "%00", "%FF", "a?state[0]=ready", "a?state%00=ready"})
     void address_that_the_container_itself_refuses_is_a_problem_like_any_other(String path) {
         Response response = shop.get("/v1/refunds/" + path);
 

@@ -1,7 +1,6 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-import static dev.refundfence.http.SignedPaths.IDEMPOTENCY_KEY;
+import static dev.refundfence.http.IdempotencyKeyCheck.IDEMPOTENCY_KEY;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
@@ -15,14 +14,14 @@ import dev.refundfence.ledger.book.RefundTiming;
 import dev.refundfence.ledger.book.Refusal.Reason;
 import dev.refundfence.ledger.book.Status;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
+import java.security.Principal;
 import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -54,12 +53,12 @@ class BookController {
     @PostMapping("/debits")
     @Operation(operationId = "debit", summary = "Take money out of a wallet, once for each key")
     EntryResult debit(
-            @RequestAttribute(CALLER) String caller,
+            Principal caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
-            @RequestBody(required = true) DebitBody body,
+            @RequestBody DebitBody body,
             HttpServletResponse response) {
         Movement movement = toMovement(body.accountId(), body.amountMinor(), body.currency());
-        return bookAndRespond(new EntryRequest.Debit(new EntryKey(caller, key), movement), response);
+        return bookAndRespond(new EntryRequest.Debit(new EntryKey(caller.getName(), key), movement), response);
     }
 
     @PostMapping("/refunds")
@@ -67,24 +66,24 @@ class BookController {
     @ApiResponse(responseCode = "200", description = "Decided")
     @ApiResponse(responseCode = "202", description = "Pending")
     EntryResult refund(
-            @RequestAttribute(CALLER) String caller,
+            Principal caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
-            @RequestBody(required = true) RefundBody body,
+            @RequestBody RefundBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
         Movement movement = toMovement(body.accountId(), body.amountMinor(), body.currency());
-        return bookAndRespond(new EntryRequest.Refund(new EntryKey(caller, key), refTx, movement), response);
+        return bookAndRespond(new EntryRequest.Refund(new EntryKey(caller.getName(), key), refTx, movement), response);
     }
 
     @PostMapping("/settlements")
     @Operation(operationId = "settle", summary = "Make a debit final, so that it cannot be refunded")
     EntryResult settle(
-            @RequestAttribute(CALLER) String caller,
+            Principal caller,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
-            @RequestBody(required = true) SettlementBody body,
+            @RequestBody SettlementBody body,
             HttpServletResponse response) {
         String refTx = StrictJson.requireKeyFormat("ref_tx", body.refTx());
-        return bookAndRespond(new EntryRequest.Settlement(new EntryKey(caller, key), refTx), response);
+        return bookAndRespond(new EntryRequest.Settlement(new EntryKey(caller.getName(), key), refTx), response);
     }
 
     private static Movement toMovement(String accountId, long amountMinor, String currency) {

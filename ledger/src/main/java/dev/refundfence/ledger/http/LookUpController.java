@@ -1,7 +1,5 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -9,11 +7,13 @@ import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryResult;
 import io.swagger.v3.oas.annotations.Operation;
+import jakarta.validation.constraints.Pattern;
+import java.security.Principal;
 import java.util.List;
+import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -34,42 +34,33 @@ class LookUpController {
 
     @GetMapping("/transactions/{tx}")
     @Operation(operationId = "getTransaction", summary = "Look an entry up by its key")
-    EntryResult getTransaction(@RequestAttribute(CALLER) String caller, @PathVariable String tx) {
-        return book.find(new EntryKey(caller, tx)).orElseThrow(() -> notFound("transaction", tx));
+    EntryResult getTransaction(Principal caller, @PathVariable String tx) {
+        return book.find(new EntryKey(caller.getName(), tx)).orElseThrow(() -> notFound("transaction", tx));
     }
 
     @GetMapping("/debits/{tx}/refunds")
     @Operation(operationId = "listRefunds", summary = "List the refunds of a debit, refused ones too")
     Page listRefunds(
-            @RequestAttribute(CALLER) String caller,
+            Principal caller,
             @PathVariable String tx,
-            @RequestParam(defaultValue = DEFAULT_PAGE_SIZE) String limit,
-            @RequestParam(required = false) @Nullable String cursor) {
-        EntryKey debit = new EntryKey(caller, tx);
-        int size = parseLimit(limit);
+            @RequestParam(defaultValue = DEFAULT_PAGE_SIZE)
+                    @Range(min = 1, max = MAX_PAGE_SIZE, message = "must be from {min} to {max}")
+                    int limit,
+            @RequestParam(required = false)
+                    @Pattern(
+                            regexp = "^" + OperationKey.FORMAT_REGEX + "$",
+                            message = "must be a next_cursor of this listing, or be left out")
+                    @Nullable
+                    String cursor) {
+        EntryKey debit = new EntryKey(caller.getName(), tx);
+
         // The extra row shows whether another page follows.
-        List<EntryResult> found =
-                book.refundsOf(debit, validateCursor(cursor), size + 1).orElseThrow(() -> notFound("debit", tx));
-        if (found.size() <= size) {
+        List<EntryResult> found = book.refundsOf(debit, cursor, limit + 1).orElseThrow(() -> notFound("debit", tx));
+        if (found.size() <= limit) {
             return new Page(found, null);
         }
-        List<EntryResult> items = found.subList(0, size);
+        List<EntryResult> items = found.subList(0, limit);
         return new Page(items, items.getLast().txId());
-    }
-
-    private static int parseLimit(String limit) {
-        if (!limit.matches("[1-9][0-9]{0,2}") || Integer.parseInt(limit) > MAX_PAGE_SIZE) {
-            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "limit must be from 1 to " + MAX_PAGE_SIZE);
-        }
-        return Integer.parseInt(limit);
-    }
-
-    private static @Nullable String validateCursor(@Nullable String cursor) {
-        if (cursor != null && !OperationKey.isValid(cursor)) {
-            throw new ProblemException(
-                    RequestProblem.PARAMETER_INVALID, "cursor must be a next_cursor of this listing, or be left out");
-        }
-        return cursor;
     }
 
     private static ProblemException notFound(String what, String tx) {

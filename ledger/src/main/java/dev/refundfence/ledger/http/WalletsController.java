@@ -1,7 +1,5 @@
 package dev.refundfence.ledger.http;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
@@ -11,13 +9,13 @@ import dev.refundfence.ledger.book.Wallets;
 import dev.refundfence.ledger.book.Wallets.OpenRequest;
 import dev.refundfence.ledger.book.Wallets.OpenResult;
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import java.security.Principal;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -38,10 +36,9 @@ class WalletsController {
     @Operation(operationId = "openWallet", summary = "Create a wallet; safe to repeat")
     @ApiResponse(responseCode = "200", description = "The wallet already exists")
     @ApiResponse(responseCode = "201", description = "The wallet was created")
-    ResponseEntity<Wallet> open(
-            @RequestAttribute(CALLER) String caller, @RequestBody(required = true) OpeningBody body) {
+    ResponseEntity<Wallet> open(Principal caller, @RequestBody OpeningBody body) {
         String account = StrictJson.requireKeyFormat("account_id", body.accountId());
-        return switch (wallets.open(new OpenRequest(caller, account, body.currency(), body.balanceMinor()))) {
+        return switch (wallets.open(new OpenRequest(caller.getName(), account, body.currency(), body.balanceMinor()))) {
             case OpenResult.NewlyOpened created ->
                 Created.at("/ledger/v1/wallets/" + account).body(created.wallet());
             case OpenResult.AlreadyExists existing -> ResponseEntity.ok(existing.wallet());
@@ -51,8 +48,8 @@ class WalletsController {
 
     @GetMapping("/{account}")
     @Operation(operationId = "getWallet", summary = "Look a wallet up")
-    Wallet show(@RequestAttribute(CALLER) String caller, @PathVariable String account) {
-        return wallets.find(caller, account)
+    Wallet show(Principal caller, @PathVariable String account) {
+        return wallets.find(caller.getName(), account)
                 .orElseThrow(() -> new ProblemException(
                         RequestProblem.NOT_FOUND, "account_id " + account + " is not a wallet of this caller"));
     }

@@ -17,6 +17,7 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -32,9 +33,6 @@ import org.springframework.web.method.HandlerMethod;
  * and are required unless they are nullable.
  */
 public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApiCustomizer {
-
-    /** Written by {@code ./refunds release --begin}. */
-    private static final String VERSION = "0.2.0-SNAPSHOT";
 
     private final String title;
     private final List<ProblemCode> codes;
@@ -56,7 +54,8 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
         Stream.ofNullable(operation.getParameters()).flatMap(List::stream).forEach(parameter -> {
             if (parameter.getIn().equals("query")) {
                 parameter.setName(StrictJson.snakeCase(parameter.getName()));
-            } else if (parameter.getName().equals(SignedPaths.IDEMPOTENCY_KEY)) {
+                lowerCaseConstants(parameter.getSchema());
+            } else if (parameter.getName().equals(IdempotencyKeyCheck.IDEMPOTENCY_KEY)) {
                 parameter
                         .description("Names the business fact, the same in every repetition")
                         .getSchema()
@@ -86,7 +85,10 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
 
     @Override
     public void customise(OpenAPI document) {
-        document.info(new Info().title(title).version(VERSION).description("Amounts are integers of minor units."));
+        document.info(new Info()
+                .title(title)
+                .version(BuildVersion.get())
+                .description("Amounts are integers of minor units."));
         recordTypesBySchemaName.forEach((name, type) -> {
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
@@ -115,6 +117,20 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                                 .description(
                                         "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
+    }
+
+    /** Swagger lists an enum's constants by their Java names. */
+    private static void lowerCaseConstants(Schema<?> schema) {
+        if (schema.getEnum() != null) {
+            @SuppressWarnings("unchecked")
+            Schema<Object> words = (Schema<Object>) schema;
+            words.setEnum(words.getEnum().stream()
+                    .<Object>map(name -> name.toString().toLowerCase(Locale.ROOT))
+                    .toList());
+            if (words.getDefault() != null) {
+                words.setDefault(words.getDefault().toString().toLowerCase(Locale.ROOT));
+            }
+        }
     }
 
     private void collectRecordTypes(ResolvableType type) {

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * the body's digest when the last byte has been read. Not thread-safe.
  */
 public final class CsvBody {
+
+    /** The request attribute under which a controller takes it. */
+    public static final String ATTRIBUTE = "refundfence.file";
+
     private final HttpServletRequest request;
     private final @Nullable Signable signed;
 

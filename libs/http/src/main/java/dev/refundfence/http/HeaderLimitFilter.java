@@ -14,8 +14,6 @@ import java.util.Locale;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Refuses a request with an overlong header, or a path outside the servlet context path, before any other filter or
@@ -53,10 +51,7 @@ public final class HeaderLimitFilter implements Filter {
     }
 
     private static void refuse(ServletResponse response, String why) throws IOException {
-        Problem problem = RequestProblem.REQUEST_INVALID.toProblem(why);
-        ((HttpServletResponse) response).setStatus(problem.status());
-        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-        response.getOutputStream().write(JsonMapper.shared().writeValueAsBytes(problem));
+        ProblemWriter.write((HttpServletResponse) response, RequestProblem.REQUEST_INVALID.toProblem(why));
     }
 
     // Ignores Accept-Language, because Tomcat throws if it lists more than ten languages, and Spring reads every

@@ -1,9 +1,11 @@
 package dev.refundfence.http;
 
 import dev.refundfence.core.LowerCaseEnum;
+import java.net.URI;
+import org.springframework.http.ProblemDetail;
 
 /**
- * A stable error code of the HTTP API, sent in a {@link Problem} body (RFC 9457). {@link RequestProblem} has the common ones; each service
+ * A stable error code of the HTTP API, sent as the field {@code code} of a {@link ProblemDetail} (RFC 9457). {@link RequestProblem} has the common ones; each service
  * adds its own enum.
  */
 public interface ProblemCode extends LowerCaseEnum {
@@ -13,7 +15,12 @@ public interface ProblemCode extends LowerCaseEnum {
     String title();
 
     /** The problem with this code; {@code detail} names what is wrong and the fix. */
-    default Problem toProblem(String detail) {
-        return new Problem("about:blank", title(), status(), detail, word());
+    default ProblemDetail toProblem(String detail) {
+        ProblemDetail problem = ProblemDetail.forStatus(status());
+        problem.setType(URI.create("about:blank"));
+        problem.setTitle(title());
+        problem.setDetail(detail);
+        problem.setProperty("code", word());
+        return problem;
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.http;
 
 import jakarta.servlet.RequestDispatcher;
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -13,13 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.tomcat.TomcatContextCustomizer;
 import org.springframework.boot.webmvc.error.ErrorController;
 import org.springframework.context.annotation.Bean;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
+import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Renders errors that arise outside the controllers as {@code application/problem+json}, like all other errors. */
 @RestController
@@ -31,14 +30,13 @@ public class ProblemErrorController implements ErrorController {
                 ((StandardHost) context.getParent()).setErrorReportValveClass(ProblemReportValve.class.getName());
     }
 
-    @RequestMapping("${server.error.path:${error.path:/error}}")
-    ResponseEntity<Problem> error(HttpServletRequest request) {
+    @RequestMapping("${spring.web.error.path:${error.path:/error}}")
+    void error(HttpServletRequest request, HttpServletResponse response) throws IOException {
         Object status = request.getAttribute(RequestDispatcher.ERROR_STATUS_CODE);
-        return ProblemResponses.respond(
-                problemForStatus(status instanceof Integer number ? number : 404), new HttpHeaders());
+        ProblemWriter.write(response, problemForStatus(status instanceof Integer number ? number : 404));
     }
 
-    static Problem problemForStatus(int status) {
+    static ProblemDetail problemForStatus(int status) {
         return switch (status) {
             case 404 -> RequestProblem.NOT_FOUND.toProblem("nothing is served here");
             case 405 -> RequestProblem.METHOD_NOT_ALLOWED.toProblem("this path does not take this method");
@@ -61,14 +59,14 @@ public class ProblemErrorController implements ErrorController {
             if (!isError || response.getContentWritten() > 0 || !response.setErrorReported()) {
                 return;
             }
-            Problem problem = ProblemErrorController.problemForStatus(response.getStatus());
-            response.setStatus(problem.status());
+            ProblemDetail problem = ProblemErrorController.problemForStatus(response.getStatus());
+            response.setStatus(problem.getStatus());
             response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
             response.setCharacterEncoding(StandardCharsets.UTF_8);
             try {
                 Writer writer = response.getReporter();
                 if (writer != null) {
-                    writer.write(JsonMapper.shared().writeValueAsString(problem));
+                    writer.write(ProblemWriter.toJson(problem));
                     response.finishResponse();
                 }
             } catch (IOException gone) {

@@ -3,13 +3,16 @@ package dev.refundfence.http;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.ErrorResponseException;
 
-/** Ends an HTTP request with an error response, a {@link Problem}. Thrown before anything is stored, or after a rollback. */
-public final class ProblemException extends RuntimeException {
+/** Ends an HTTP request with an error response that has a stable code. Thrown before anything is stored, or after a rollback. */
+public final class ProblemException extends ErrorResponseException {
 
     private static final long serialVersionUID = 1L;
 
-    private final Problem problem;
+    private final String code;
+    private final String detail;
     private final @Nullable Duration retryAfter;
 
     /** Creates a problem without a Retry-After header. {@code detail} is a sentence that names the field and the fix. */
@@ -19,13 +22,28 @@ public final class ProblemException extends RuntimeException {
 
     /** Creates a problem whose response has a Retry-After header, unless {@code retryAfter} is null. */
     public ProblemException(ProblemCode code, String detail, @Nullable Duration retryAfter) {
-        super(code.word() + ": " + detail);
-        this.problem = code.toProblem(detail);
+        super(HttpStatusCode.valueOf(code.status()), code.toProblem(detail), null);
+        this.code = code.word();
+        this.detail = detail;
         this.retryAfter = retryAfter;
+        if (retryAfter != null) {
+            // Rounded up, because an early retry would be refused again.
+            long seconds = Math.max(1, retryAfter.plusMillis(999).toSeconds());
+            getHeaders().set(HttpHeaders.RETRY_AFTER, "" + seconds);
+        }
     }
 
-    public Problem problem() {
-        return problem;
+    public int status() {
+        return getStatusCode().value();
+    }
+
+    /** The code as it is sent, such as {@code body_invalid}. */
+    public String code() {
+        return code;
+    }
+
+    public String detail() {
+        return detail;
     }
 
     /** How long the client should wait before a retry; null if the response has no Retry-After header. */
@@ -33,7 +51,8 @@ public final class ProblemException extends RuntimeException {
         return retryAfter;
     }
 
-    HttpHeaders headers() {
-        return retryAfter == null ? new HttpHeaders() : ProblemResponses.retryAfter(retryAfter);
+    @Override
+    public String getMessage() {
+        return code + ": " + detail;
     }
 }

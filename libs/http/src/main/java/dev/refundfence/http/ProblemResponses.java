@@ -3,23 +3,28 @@ package dev.refundfence.http;
 import dev.refundfence.sql.StatementRefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.TypeMismatchException;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
+import org.springdoc.api.OpenApiResourceNotFoundException;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.HttpMediaTypeNotSupportedException;
 import org.springframework.web.HttpRequestMethodNotSupportedException;
-import org.springframework.web.bind.ServletRequestBindingException;
+import org.springframework.web.bind.MethodArgumentNotValidException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.method.annotation.HandlerMethodValidationException;
+import org.springframework.web.method.annotation.MethodArgumentTypeMismatchException;
 import org.springframework.web.servlet.NoHandlerFoundException;
 import org.springframework.web.servlet.resource.NoResourceFoundException;
 
 /**
- * Maps every exception to an error response (a {@link Problem}, RFC 9457) with a stable code. Unexpected exceptions are logged and their
- * details are not returned. Each service extends this with handlers for its own exceptions.
+ * Maps every exception to an error response (RFC 9457) with a stable code. Unexpected exceptions are logged and their details are not
+ * returned. Each service extends this with handlers for its own exceptions.
  */
 public abstract class ProblemResponses {
 
@@ -29,77 +34,105 @@ public abstract class ProblemResponses {
     private static final Logger LOG = LoggerFactory.getLogger(ProblemResponses.class);
 
     @ExceptionHandler
-    ResponseEntity<Problem> refused(ProblemException refused) {
-        return respond(refused.problem(), refused.headers());
+    void refused(ProblemException refused, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(response, refused);
     }
 
-    @ExceptionHandler({NoHandlerFoundException.class, NoResourceFoundException.class})
-    ResponseEntity<Problem> unknownPath(HttpServletRequest request) {
-        return respond(
-                RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()),
-                new HttpHeaders());
+    @ExceptionHandler({
+        NoHandlerFoundException.class,
+        NoResourceFoundException.class,
+        OpenApiResourceNotFoundException.class
+    })
+    void unknownPath(HttpServletRequest request, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(
+                response, RequestProblem.NOT_FOUND.toProblem("nothing is served at " + request.getRequestURI()));
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> wrongMethod(HttpRequestMethodNotSupportedException wrong) {
-        return respond(
-                RequestProblem.METHOD_NOT_ALLOWED.toProblem(
-                        "this path does not take " + wrong.getMethod() + "; the header Allow names what it takes"),
-                wrong.getHeaders());
+    void wrongMethod(HttpRequestMethodNotSupportedException wrong, HttpServletResponse response) throws IOException {
+        var problem = new ProblemException(
+                RequestProblem.METHOD_NOT_ALLOWED,
+                "this path does not take " + wrong.getMethod() + "; the header Allow names what it takes");
+        problem.getHeaders().addAll(wrong.getHeaders());
+        ProblemWriter.write(response, problem);
     }
 
-    /** Tomcat and Spring notice a malformed query or path variable only when the controller's method is called. */
-    @ExceptionHandler({
-        InvalidParameterException.class,
-        ServletRequestBindingException.class,
-        TypeMismatchException.class
-    })
-    ResponseEntity<Problem> malformedParameter() {
-        return respond(
+    @ExceptionHandler(HttpMediaTypeNotSupportedException.class)
+    void wrongMediaType(HttpServletResponse response) throws IOException {
+        ProblemWriter.write(response, RequestReader.notJson());
+    }
+
+    /** Spring reads a body's first byte itself, to see whether there is one. {@link StrictJsonConverter} reads the rest. */
+    @ExceptionHandler
+    void noBody(HttpMessageNotReadableException unread, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(
+                response,
+                unread.getCause() instanceof IOException
+                        ? RequestReader.brokenOff()
+                        : StrictJson.invalid(StrictJson.ONE_OBJECT));
+    }
+
+    /** Tomcat notices a wrongly encoded query only when a parameter is read. */
+    @ExceptionHandler(InvalidParameterException.class)
+    void malformedQuery(HttpServletResponse response) throws IOException {
+        ProblemWriter.write(
+                response,
                 RequestProblem.REQUEST_INVALID.toProblem(
-                        "a path variable or a query parameter is missing or malformed"),
-                new HttpHeaders());
+                        "a path variable or a query parameter is missing or malformed"));
+    }
+
+    @ExceptionHandler
+    void mistypedArgument(MethodArgumentTypeMismatchException wrong, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(response, InvalidArguments.toProblem(wrong));
+    }
+
+    @ExceptionHandler
+    void invalidRecord(MethodArgumentNotValidException wrong, HttpServletResponse response) throws IOException {
+        ProblemWriter.write(response, InvalidArguments.toProblem(wrong.getParameter(), wrong.getAllErrors()));
+    }
+
+    @ExceptionHandler
+    void invalidArgument(HandlerMethodValidationException wrong, HttpServletResponse response) throws IOException {
+        var first = wrong.getParameterValidationResults().getFirst();
+        ProblemWriter.write(
+                response, InvalidArguments.toProblem(first.getMethodParameter(), first.getResolvableErrors()));
     }
 
     // A request can span several transactions, and earlier ones may have committed. So the message tells the caller to
     // repeat the same request, not to make a new one.
     @ExceptionHandler(StatementRefusedException.class)
-    ResponseEntity<Problem> databaseRefused() {
-        return respond(
+    void databaseRefused(HttpServletResponse response) throws IOException {
+        ProblemWriter.write(
+                response,
                 RequestProblem.DATABASE_REFUSED.toProblem(
                         "the database refused a statement of this service, and repeating the request will not help until an"
                                 + " administrator has fixed the cause, which is in the service's log; after that, send the"
-                                + " same request again, not a new one"),
-                new HttpHeaders());
+                                + " same request again, not a new one"));
     }
 
     @ExceptionHandler
-    ResponseEntity<Problem> unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response)
-            throws Exception {
+    void unexpected(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
         if (response.isCommitted()) {
             // The response has begun. Rethrowing cuts the connection, so that half a download does not look complete.
             throw failure;
         }
+        if (failure instanceof ErrorResponse refusal && refusal.getStatusCode().is4xxClientError()) {
+            ProblemWriter.write(response, withCode(refusal.getBody()));
+            return;
+        }
         LOG.error("Unexpected exception at {} {}", request.getMethod(), request.getRequestURI(), failure);
-        return respond(
+        ProblemWriter.write(
+                response,
                 RequestProblem.INTERNAL_ERROR.toProblem(
                         "this service failed; its log says where. Send the same request with the"
-                                + " same Idempotency-Key again to learn what became of it"),
-                new HttpHeaders());
+                                + " same Idempotency-Key again to learn what became of it"));
     }
 
-    public static ResponseEntity<Problem> respond(Problem problem, HttpHeaders headers) {
-        return ResponseEntity.status(problem.status())
-                .headers(headers)
-                .contentType(MediaType.APPLICATION_PROBLEM_JSON)
-                .body(problem);
-    }
-
-    /** A Retry-After header, rounded up because an early retry would be refused again. */
-    public static HttpHeaders retryAfter(Duration wait) {
-        HttpHeaders headers = new HttpHeaders();
-        headers.set(
-                HttpHeaders.RETRY_AFTER, "" + Math.max(1, wait.plusMillis(999).toSeconds()));
-        return headers;
+    /** Gives a code to one of Spring's own refusals, such as a missing header or a {@code ResponseStatusException}. */
+    private static ProblemDetail withCode(ProblemDetail refusal) {
+        RequestProblem code = refusal.getStatus() == 404 ? RequestProblem.NOT_FOUND : RequestProblem.REQUEST_INVALID;
+        ProblemDetail problem = code.toProblem(Objects.requireNonNullElse(refusal.getDetail(), code.title()));
+        problem.setStatus(refusal.getStatus());
+        return problem;
     }
 }

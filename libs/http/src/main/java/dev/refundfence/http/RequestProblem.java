@@ -32,12 +32,14 @@ public enum RequestProblem implements ProblemCode {
      * sign the same request again with the same key.
      */
     REPLAYED_REQUEST(401, "Request replayed"),
+    /** The endpoint's rule does not admit the sender, or it has none. Ask whoever runs the service; its log names an endpoint without a rule. */
+    ACCESS_DENIED(403, "Access denied"),
     /**
      * The request is not well-formed HTTP, has a header of more than 2,048 characters, or broke off. Fix what
      * {@code detail} names, and send it again.
      */
     REQUEST_INVALID(400, "Request invalid"),
-    /** A query parameter is wrong, unknown or repeated. Fix the one that {@code detail} names. */
+    /** A parameter is wrong, unknown or repeated. Fix the one that {@code detail} names. */
     PARAMETER_INVALID(400, "Parameter invalid"),
     /** The request needs the header {@code Idempotency-Key}. Add it. */
     IDEMPOTENCY_KEY_MISSING(400, "Idempotency-Key missing"),

@@ -2,8 +2,8 @@ package dev.refundfence.http;
 
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
+import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
 
@@ -18,36 +18,40 @@ public final class RequestReader {
 
     private RequestReader() {}
 
-    /** Reads the JSON body of an unsigned request, which must be application/json and within {@link #MAX_BODY_BYTES}. */
-    public static <T> T readBody(HttpServletRequest request, Class<T> type) {
-        return StrictJson.read(readJsonBytes(request), type);
+    /** The raw body of at most {@code maxBytes}; empty if there is none. */
+    public static byte[] readBytes(HttpServletRequest request, int maxBytes) {
+        try {
+            return readBytes(request.getInputStream(), request.getContentLengthLong(), maxBytes);
+        } catch (IOException broken) {
+            throw brokenOff();
+        }
     }
 
-    static byte[] readJsonBytes(HttpServletRequest request) {
-        byte[] body = readBytes(request, MAX_BODY_BYTES);
-        if (!isJson(request.getContentType())) {
-            throw new ProblemException(
-                    RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send " + HttpHeaders.CONTENT_TYPE + ": application/json");
+    static byte[] readBytes(InputStream bytes, long contentLength, int maxBytes) throws IOException {
+        // An excessive Content-Length is refused without reading; a chunked body is read up to the limit.
+        if (contentLength > maxBytes) {
+            throw tooLarge(maxBytes);
+        }
+        byte[] body = bytes.readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
+            throw tooLarge(maxBytes);
         }
         return body;
     }
 
-    /** The raw body of at most {@code maxBytes}; empty if there is none. */
-    public static byte[] readBytes(HttpServletRequest request, int maxBytes) {
-        // An excessive Content-Length is refused without reading; a chunked body is read up to the limit.
-        if (request.getContentLengthLong() > maxBytes) {
-            throw tooLarge(maxBytes);
+    static ProblemException brokenOff() {
+        return new ProblemException(
+                RequestProblem.REQUEST_INVALID, "the body broke off before its end; send the request again");
+    }
+
+    static void requireJson(@Nullable String contentType) {
+        if (!isJson(contentType)) {
+            throw notJson();
         }
-        try {
-            byte[] body = request.getInputStream().readNBytes(maxBytes + 1);
-            if (body.length > maxBytes) {
-                throw tooLarge(maxBytes);
-            }
-            return body;
-        } catch (IOException broken) {
-            throw new ProblemException(
-                    RequestProblem.REQUEST_INVALID, "the body broke off before its end; send the request again");
-        }
+    }
+
+    static ProblemException notJson() {
+        return new ProblemException(RequestProblem.MEDIA_TYPE_UNSUPPORTED, "send Content-Type: application/json");
     }
 
     private static ProblemException tooLarge(int maxBytes) {

@@ -1,6 +1,7 @@
 package dev.refundfence.http;
 
 import dev.refundfence.core.OperationKey;
+import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,8 @@ import tools.jackson.databind.type.LogicalType;
  */
 public final class StrictJson {
 
+    static final String ONE_OBJECT = "the body must be one JSON object with every field of this call";
+
     private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
                     .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                     .build())
@@ -57,10 +60,14 @@ public final class StrictJson {
      * @throws ProblemException that names the field and what it must be
      */
     public static <T> T read(byte[] body, Class<T> type) {
+        return type.cast(readAs(body, type));
+    }
+
+    static Object readAs(byte[] body, Type type) {
         String text = decodeUtf8(body);
-        T value;
+        Object value;
         try {
-            value = JSON.readValue(text, type);
+            value = JSON.readValue(text, JSON.constructType(type));
         } catch (JacksonException error) {
             throw invalid(describe(error));
         }
@@ -115,7 +122,7 @@ public final class StrictJson {
             case MismatchedInputException wrong
             when wrong.getOriginalMessage().startsWith("Trailing") ->
                 "the body must be one JSON object and nothing after it";
-            case MismatchedInputException wrong -> "the body must be one JSON object with every field of this call";
+            case MismatchedInputException wrong -> ONE_OBJECT;
             case InputCoercionException tooLong -> "a number is out of range: an integer has 64 bits at most";
             case StreamReadException broken
             when broken.getOriginalMessage().startsWith("Duplicate") -> firstLine(broken) + "; give each field once";

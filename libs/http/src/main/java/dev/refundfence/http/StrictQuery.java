@@ -3,61 +3,65 @@ package dev.refundfence.http;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.lang.reflect.Parameter;
-import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.TreeMap;
 import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.web.bind.annotation.BindParam;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
-import org.springframework.web.servlet.HandlerMapping;
 
 /**
- * Refuses a query parameter that is repeated, or that the controller's method does not declare: ignoring a misspelt filter would list the
- * wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked {@link ParameterObject}.
- *
- * <p>{@link SignedPaths} checks signed requests, after their signature. Other paths register this as an interceptor. Thread-safe.
+ * Refuses a query parameter that is repeated, that the controller's method does not declare, or that is empty and no text: ignoring a
+ * misspelt filter would list the wrong rows. A method declares parameters by {@link RequestParam}, or as the components of a record marked
+ * {@link ParameterObject}. Thread-safe.
  */
 public final class StrictQuery implements HandlerInterceptor {
 
     @Override
     public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-        check(request);
-        return true;
-    }
-
-    static void check(HttpServletRequest request) {
-        if (request.getQueryString() == null
-                || !(request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE)
-                        instanceof HandlerMethod method)) {
-            return;
+        if (request.getQueryString() == null || !(handler instanceof HandlerMethod method)) {
+            return true;
         }
-        List<String> known = Stream.of(method.getMethod().getParameters())
-                .flatMap(StrictQuery::queryParameterNames)
-                .sorted()
-                .toList();
+        Map<String, Class<?>> known = declaredParameters(method);
         request.getParameterMap().forEach((name, values) -> {
-            if (!known.contains(name)) {
+            if (!known.containsKey(name)) {
                 throw invalid(
                         name,
                         "is not known; "
-                                + (known.isEmpty() ? "this call takes none" : "known are " + String.join(", ", known)));
+                                + (known.isEmpty()
+                                        ? "this call takes none"
+                                        : "known are " + String.join(", ", known.keySet())));
             }
             if (values.length > 1) {
                 throw invalid(name, "is repeated; give it once");
             }
+            // Spring would read an empty number as one that is left out.
+            if (known.get(name) != String.class && values[0].isBlank()) {
+                throw invalid(name, "is empty; give it a value, or leave it out");
+            }
         });
+        return true;
     }
 
-    private static Stream<String> queryParameterNames(Parameter parameter) {
-        RequestParam single = AnnotatedElementUtils.findMergedAnnotation(parameter, RequestParam.class);
-        if (single != null) {
-            return Stream.of(single.name().isEmpty() ? parameter.getName() : single.name());
+    /** Their types, sorted by the names under which Spring binds them. */
+    private static Map<String, Class<?>> declaredParameters(HandlerMethod method) {
+        Map<String, Class<?>> types = new TreeMap<>();
+        for (Parameter parameter : method.getMethod().getParameters()) {
+            RequestParam single = AnnotatedElementUtils.findMergedAnnotation(parameter, RequestParam.class);
+            if (single != null) {
+                types.put(single.name().isEmpty() ? parameter.getName() : single.name(), parameter.getType());
+            } else if (parameter.isAnnotationPresent(ParameterObject.class)) {
+                for (Parameter component :
+                        BeanUtils.getResolvableConstructor(parameter.getType()).getParameters()) {
+                    BindParam renamed = component.getAnnotation(BindParam.class);
+                    types.put(renamed == null ? component.getName() : renamed.value(), component.getType());
+                }
+            }
         }
-        return parameter.isAnnotationPresent(ParameterObject.class)
-                ? Stream.of(parameter.getType().getRecordComponents())
-                        .map(component -> StrictJson.snakeCase(component.getName()))
-                : Stream.empty();
+        return types;
     }
 
     private static ProblemException invalid(String name, String why) {

@@ -14,6 +14,7 @@ import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchUploads.Uploaded;
@@ -31,6 +32,7 @@ import java.io.InputStream;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -68,6 +70,8 @@ public class BatchFileController {
     }
 
     @GetMapping("/desk/batches/new")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String form(Model model) {
         model.addAttribute(
                 "callers", callers.stream().filter(VisibleCallers::isVisible).toList());
@@ -75,6 +79,8 @@ public class BatchFileController {
     }
 
     @PostMapping(UPLOAD_PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     String upload(
             @RequestParam String caller,
             HttpServletRequest request,
@@ -99,6 +105,8 @@ public class BatchFileController {
     }
 
     @GetMapping(COLUMNS_PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String askForColumns(@RequestParam String file, @RequestParam String caller, CurrentUser user, Model model)
             throws IOException {
         ExportSummary export = files.summarizeWaitingFile(caller, user.name(), file, null)
@@ -111,6 +119,8 @@ public class BatchFileController {
 
     /** Makes the waiting file a batch, or deletes it if {@code discard} is set. Otherwise the form is shown again, with what was entered. */
     @PostMapping(COLUMNS_PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     String takeColumns(
             @RequestParam String file,
             @RequestParam String caller,
@@ -176,6 +186,8 @@ public class BatchFileController {
     }
 
     @GetMapping("/desk/batch.csv")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     void downloadResult(@RequestParam long id, CurrentUser user, HttpServletResponse response) throws IOException {
         Batch batch = batches.find(id)
                 .filter(BatchFileService::areAllLinesChecked)

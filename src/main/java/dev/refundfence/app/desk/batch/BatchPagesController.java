@@ -8,6 +8,7 @@ import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.provider.ProvidersPageController;
 import dev.refundfence.app.desk.review.InboxController;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.engine.batch.Batch;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -79,6 +81,8 @@ class BatchPagesController {
     }
 
     @GetMapping("/desk/batches")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String list(@RequestParam @Nullable Long before, Model model) {
         List<Batch> page = batches.list(null, before, PAGE_SIZE);
         model.addAttribute("batches", page)
@@ -93,6 +97,8 @@ class BatchPagesController {
 
     /** Shows a batch. While it is being checked or paid the page refreshes itself, unless {@code still} is set. */
     @GetMapping("/desk/batch")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView show(@RequestParam long id, @RequestParam(defaultValue = "false") boolean still, CurrentUser user) {
         Batch batch = findOrThrow(id);
         if (batch.digest() != null && batch.startedAt() == null) {
@@ -114,6 +120,8 @@ class BatchPagesController {
      * when the page was loaded. If the token has changed, the forms are outdated too, and htmx is told to reload the whole page.
      */
     @GetMapping("/desk/batch/progress")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView refresh(
             @RequestParam long id, @RequestParam String seen, CurrentUser user, HttpServletResponse response) {
         Batch batch = findOrThrow(id);
@@ -186,6 +194,8 @@ class BatchPagesController {
     }
 
     @GetMapping("/desk/batch/lines")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String listLines(
             @RequestParam long id,
             @RequestParam @Nullable LineVerdict verdict,
@@ -205,6 +215,8 @@ class BatchPagesController {
 
     /** {@code payRepeats} is the button that approves the lines that look repeated too, and {@code repeatsMeant} the checkbox that it needs. */
     @PostMapping("/desk/batch/approve")
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
     String approve(
             @RequestParam long id,
             @RequestParam String digest,
@@ -224,6 +236,8 @@ class BatchPagesController {
     }
 
     @PostMapping("/desk/batch/pause")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
         return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
     }
@@ -233,6 +247,8 @@ class BatchPagesController {
      * not seen the new cause.
      */
     @PostMapping("/desk/batch/resume")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String resume(@RequestParam long id, @RequestParam Instant seen, CurrentUser user, RedirectAttributes redirect) {
         Batch batch = findOrThrow(id);
         if (batch.pause() != null && !batch.changedAt().equals(seen)) {
@@ -243,6 +259,7 @@ class BatchPagesController {
     }
 
     @PostMapping("/desk/batch/topped-up")
+    @PreAuthorize("hasRole('APPROVER')")
     String reportTopUp(
             @RequestParam long id,
             @RequestParam String provider,
@@ -258,6 +275,8 @@ class BatchPagesController {
     }
 
     @PostMapping("/desk/batch/check-again")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     String checkAgain(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
         Answer answer = batches.checkAgain(id, Actor.operator(user.name()));
         return redirectWithNotice(
@@ -266,6 +285,8 @@ class BatchPagesController {
 
     /** {@code seen} is how many unpaid lines the page showed. */
     @PostMapping("/desk/batch/handled")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String markHandled(
             @RequestParam long id,
             @RequestParam int seen,
@@ -277,6 +298,8 @@ class BatchPagesController {
     }
 
     @GetMapping("/desk/batch/cancel")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
         return progressPage("batch-cancel", findOrThrow(id), user)
                 .addObject("mayStillBePaid", reports.countMayStillBePaid(id));
@@ -287,6 +310,8 @@ class BatchPagesController {
      * since, the page is shown again, because a cancel then has other consequences.
      */
     @PostMapping("/desk/batch/cancel")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String cancel(
             @RequestParam long id,
             @RequestParam boolean started,

@@ -259,12 +259,10 @@ public final class DeskLogins {
                     ? null
                     : sso.recordClaimsAndGetOperator(grant(fresh).claims());
         } catch (ProblemException refused) {
-            if (refused.problem().status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
+            if (refused.status() != OperatorProblem.CREDENTIALS_INVALID.status()) {
                 throw refused;
             }
-            LOG.warn(
-                    "a session of the single sign-on ends: {}",
-                    refused.problem().detail());
+            LOG.warn("a session of the single sign-on ends: {}", refused.detail());
             return null;
         }
     }

@@ -7,6 +7,7 @@ import dev.refundfence.app.desk.page.DeskCookie;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -50,6 +52,7 @@ public class LoginController {
     }
 
     @GetMapping("/desk/login")
+    @PreAuthorize("permitAll()")
     String form(
             @RequestParam(defaultValue = "") String next, @RequestParam(defaultValue = "") String why, Model model) {
         model.addAttribute("next", safeRedirectTarget(next)).addAttribute(Notice.ATTRIBUTE, noticeFor(why));
@@ -69,6 +72,7 @@ public class LoginController {
 
     /** Works without a login. {@code back} is the page to return to. */
     @PostMapping("/desk/login/language")
+    @PreAuthorize("permitAll()")
     String chooseLanguage(
             @RequestParam String language,
             @RequestParam String back,
@@ -79,6 +83,8 @@ public class LoginController {
     }
 
     @GetMapping("/desk/zone")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String zoneForm(CurrentUser user, Model model) {
         Set<String> zones = new TreeSet<>(List.of("UTC", user.zone().getId()));
         ZoneId.getAvailableZoneIds().stream()
@@ -89,6 +95,8 @@ public class LoginController {
     }
 
     @PostMapping("/desk/zone")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String chooseZone(
             @RequestParam String zone,
             HttpServletRequest request,
@@ -103,13 +111,16 @@ public class LoginController {
     }
 
     @GetMapping("/desk/")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String redirectTrailingSlash() {
         return "redirect:/desk";
     }
 
     // Answers any other path with the desk's "not found" page. The pattern leaves out /desk/static, because Spring asks
-    // controllers before it looks for static files.
+    // controllers before it looks for static files. The filter chain asks for a login, except under /desk/login.
     @GetMapping("/desk/{first:(?!static$).+}/**")
+    @PreAuthorize("permitAll()")
     String pageNotFound() {
         throw DeskProblem.DESK_NOT_FOUND.exception("failure_page.no_page");
     }

@@ -2,7 +2,6 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ public enum DeskProblem implements ProblemCode {
         this.status = status;
     }
 
-    static boolean isDeskProblem(Problem problem) {
+    static boolean isDeskProblem(ProblemException problem) {
         return Stream.of(values()).anyMatch(own -> own.word().equals(problem.code()));
     }
 

@@ -24,6 +24,11 @@ public final class DeskRequests {
         return request.getServletPath().startsWith("/desk/static/");
     }
 
+    /** A form's field without the blanks around it; empty if the form has not sent it. */
+    public static String typed(@Nullable String field) {
+        return field == null ? "" : field.strip();
+    }
+
     /** The uploaded file; null if the form has none. */
     public static @Nullable Part uploadedFile(HttpServletRequest request) throws IOException, ServletException {
         return StringUtils.startsWithIgnoreCase(request.getContentType(), "multipart/form-data")

@@ -3,7 +3,6 @@ package dev.refundfence.app.desk.page;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
-import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
 import java.io.Serializable;
 import java.time.Duration;
@@ -22,7 +21,7 @@ public record Message(String text, String english) implements Serializable {
         return new Message(text, "");
     }
 
-    public static Message of(Problem problem) {
+    public static Message of(ProblemException problem) {
         return DeskProblem.isDeskProblem(problem)
                 ? of(problem.detail())
                 : new Message(translatedSummary(problem.code()), toSentence(problem.detail()));
@@ -36,8 +35,8 @@ public record Message(String text, String english) implements Serializable {
                 : new Message(translatedSummary(code), toSentence(String.valueOf(refused.detail())));
     }
 
-    /** Like {@link #of(Problem)}, but not capitalized, so that it can follow a colon. */
-    public static Message ofUncapitalized(Problem problem) {
+    /** Like {@link #of(ProblemException)}, but not capitalized, so that it can follow a colon. */
+    public static Message ofUncapitalized(ProblemException problem) {
         return DeskProblem.isDeskProblem(problem)
                 ? of(problem)
                 : new Message(translatedSummary(problem.code()), problem.detail() + ".");
@@ -45,11 +44,11 @@ public record Message(String text, String english) implements Serializable {
 
     /** Why an operator's action is refused. Common error codes have a translated message, and the others show their detail. */
     public static Message refusal(ProblemException refused, CurrentUser user) {
-        String code = refused.problem().code();
+        String code = refused.code();
         Duration wait = Objects.requireNonNullElse(refused.retryAfter(), Duration.ZERO);
         return Messages.exists("refusal." + code)
                 ? of(message("refusal." + code, user.duration(wait.plusSeconds(1))))
-                : of(refused.problem());
+                : of(refused);
     }
 
     /** A translated summary of an error code, to go before the error's English detail. Empty in English, where the detail suffices. */

@@ -7,6 +7,7 @@ import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.ProposalView;
 import dev.refundfence.app.desk.refund.Timeline;
 import dev.refundfence.app.desk.review.DecisionForm;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -75,6 +77,8 @@ class PaymentController {
     }
 
     @GetMapping("/desk/payment")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView show(
             @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after) {
         return page(
@@ -84,6 +88,8 @@ class PaymentController {
     }
 
     @PostMapping("/desk/payment/decide")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     ModelAndView decide(
             @RequestParam String caller,
             @RequestParam String id,

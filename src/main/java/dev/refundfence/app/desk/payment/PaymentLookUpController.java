@@ -3,10 +3,12 @@ package dev.refundfence.app.desk.payment;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -20,7 +22,9 @@ import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentRequestValidator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -53,12 +57,11 @@ class PaymentLookUpController {
      */
     record Form(String provider, String id, String caller, String order) {
 
-        static Form of(Map<String, String> fields) {
-            return new Form(
-                    fields.getOrDefault("provider", ""),
-                    fields.getOrDefault("id", "").strip(),
-                    fields.getOrDefault("caller", ""),
-                    fields.getOrDefault("order", "").strip());
+        Form {
+            provider = Objects.requireNonNullElse(provider, "");
+            id = DeskRequests.typed(id);
+            caller = Objects.requireNonNullElse(caller, "");
+            order = DeskRequests.typed(order);
         }
 
         PaymentRequest toRequest() {
@@ -68,14 +71,17 @@ class PaymentLookUpController {
 
     /** The form preselects no calling service unless there is only one, because a payment registered for the wrong one cannot be moved. */
     @GetMapping(PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String form(@RequestParam(defaultValue = "") String id, Model model) {
         return show(new Form("", id, "", ""), model);
     }
 
     @PostMapping(PATH)
-    String lookUp(
-            @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
-        Form form = Form.of(fields);
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    String lookUp(Form form, CurrentUser user, Model model, RedirectAttributes redirect) {
+
         if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
             return showFormWithRefusal(form, Message.of(message("look_up.choose")), model);
         }

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -100,6 +101,7 @@ public class ProvidersPageController {
             PaymentQueries.@Nullable FlaggedPayment refundedOutside) {}
 
     @GetMapping("/desk/providers")
+    @PreAuthorize("hasRole('VIEWER')")
     String show(Model model) {
         Backlog now = backlog.read();
         List<HourlyCalls> calls = backlog.callsByHour();
@@ -153,6 +155,7 @@ public class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/pause")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     String pause(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirectToProviders(
@@ -164,6 +167,7 @@ public class ProvidersPageController {
 
     /** {@code seen} is when the pause that the page showed began. If the provider was paused again since, it stays paused. */
     @PostMapping("/desk/providers/resume")
+    @PreAuthorize("hasRole('APPROVER')")
     String resume(
             @RequestParam String provider,
             @RequestParam String reason,
@@ -182,6 +186,7 @@ public class ProvidersPageController {
      * operator confirms here that it was not restored after {@code since}.
      */
     @PostMapping("/desk/providers/not-restored")
+    @PreAuthorize("hasRole('APPROVER')")
     String confirmNotRestored(
             @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirectToProviders(
@@ -192,6 +197,7 @@ public class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/topped-up")
+    @PreAuthorize("hasRole('APPROVER')")
     String reportTopUp(
             @RequestParam String provider, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirectToProviders(
@@ -203,6 +209,7 @@ public class ProvidersPageController {
 
     /** Proposes to accept a gap: a period whose webhooks a database failover may have lost. A second operator must approve. */
     @PostMapping("/desk/providers/gap/accept")
+    @PreAuthorize("hasRole('REVIEWER')")
     String proposeToAcceptGap(
             @RequestParam String provider,
             @RequestParam long version,
@@ -219,6 +226,7 @@ public class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/gap/approve")
+    @PreAuthorize("hasRole('APPROVER')")
     String approveGap(
             @RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirectToProviders(
@@ -226,6 +234,7 @@ public class ProvidersPageController {
     }
 
     @PostMapping("/desk/providers/gap/reject")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     String rejectGap(
             @RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
         return runAndRedirectToProviders(

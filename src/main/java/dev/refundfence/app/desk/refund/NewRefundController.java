@@ -5,9 +5,11 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.AmountField;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -58,41 +61,47 @@ class NewRefundController {
     /** The form's fields, as typed. {@code caller} is the service, such as a shop, that registered the payment; empty to search all. */
     record Form(String key, String caller, String payment, String amount, String reason) {
 
-        static Form of(Map<String, String> fields) {
-            String key = fields.getOrDefault("key", "");
+        Form {
+            key = DeskRequests.typed(key);
+            caller = DeskRequests.typed(caller);
+            payment = DeskRequests.typed(payment);
+            amount = DeskRequests.typed(amount);
+            reason = DeskRequests.typed(reason);
+        }
+
+        void requireOwnKey() {
             if (!KEY_FORMAT.matcher(key).matches()) {
                 throw DeskProblem.DESK_ADDRESS.exception("new_refund.damaged");
             }
-            return new Form(
-                    key,
-                    field(fields, "caller"),
-                    field(fields, "payment"),
-                    field(fields, "amount"),
-                    field(fields, "reason"));
-        }
-
-        private static String field(Map<String, String> fields, String name) {
-            return fields.getOrDefault(name, "").strip();
         }
     }
 
     @GetMapping(PATH)
-    String form(@RequestParam Map<String, String> parameters, Model model) {
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    String form(Form form, @RequestParam Map<String, String> parameters, Model model) {
         if (!parameters.containsKey("key")) {
             return "redirect:"
                     + ListFilters.of(parameters, List.of("caller", "payment"))
                             .with("key", newKey())
                             .toUrl(PATH);
         }
-        return showForm(Form.of(parameters), null, model);
+        form.requireOwnKey();
+        return showForm(form, null, model);
     }
 
     /** The field {@code step} is {@code change} to edit the form again, {@code send} to request the refund, or empty to preview it. */
     @PostMapping(PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     String submit(
-            @RequestParam Map<String, String> fields, CurrentUser user, Model model, RedirectAttributes redirect) {
-        Form form = Form.of(fields);
-        String step = fields.getOrDefault("step", "");
+            Form form,
+            @RequestParam(defaultValue = "") String step,
+            @RequestParam @Nullable String seen,
+            CurrentUser user,
+            Model model,
+            RedirectAttributes redirect) {
+        form.requireOwnKey();
         if (step.equals("change")) {
             return showForm(form, null, model);
         }
@@ -100,9 +109,9 @@ class NewRefundController {
         OperatorRefund request;
         try {
             stored = requireOnePayment(form);
-            request = toRefundRequest(form, stored.payment(), seenBalance(fields));
+            request = toRefundRequest(form, stored.payment(), seenBalance(seen));
         } catch (ProblemException wrong) {
-            return showForm(form, Message.of(wrong.problem()), model);
+            return showForm(form, Message.of(wrong), model);
         }
         // One form must never make two refunds. Keys are unique only within one calling service, so this key would be
         // accepted again if the form was changed to another service's payment.
@@ -198,8 +207,7 @@ class NewRefundController {
     }
 
     /** The refundable minor units that the preview has shown; null before the preview. */
-    private static @Nullable Long seenBalance(Map<String, String> fields) {
-        String seen = fields.get("seen");
+    private static @Nullable Long seenBalance(@Nullable String seen) {
         if (seen != null && !seen.matches("\\d{1,16}")) {
             throw DeskProblem.DESK_FORM.exception("new_refund.damaged");
         }

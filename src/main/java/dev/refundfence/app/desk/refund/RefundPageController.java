@@ -5,6 +5,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.ProposalView;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.report.RefundDetails;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.http.HttpStatusCode;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,6 +43,8 @@ public class RefundPageController {
 
     /** {@code seen} is the time of the newest timeline event that the user saw before. Later events are marked as new. */
     @GetMapping("/desk/refund")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String show(
             @RequestParam String caller,
             @RequestParam String key,
@@ -68,6 +72,8 @@ public class RefundPageController {
     }
 
     @GetMapping("/desk/refund/news")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView answerPoll(
             @RequestParam String caller, @RequestParam String key, @RequestParam Instant seen, CurrentUser user) {
         boolean changed = !views.read(caller, key, user).eventsAfter(seen).isEmpty();

@@ -15,6 +15,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -59,6 +60,7 @@ class AuditLogController {
     }
 
     @GetMapping(PATH)
+    @PreAuthorize("hasRole('VIEWER')")
     String list(@RequestParam Map<String, String> parameters, CurrentUser user, Model model) {
         ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         DayRange days = DayRange.of(given, user.zone());
@@ -81,6 +83,7 @@ class AuditLogController {
     }
 
     @GetMapping(PATH + ".csv")
+    @PreAuthorize("hasRole('VIEWER')")
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
         ListFilters query = ListFilters.of(parameters, FILTER_NAMES);

@@ -4,6 +4,7 @@ import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DayRange;
 import dev.refundfence.app.desk.page.ListFilters;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.PageCursor;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -107,6 +109,8 @@ public class FindController {
     }
 
     @GetMapping(PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
         ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
         ModelMap model = new ModelMap();
@@ -147,6 +151,8 @@ public class FindController {
     }
 
     @GetMapping(PATH + ".csv")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
         ListFilters query = ListFilters.of(parameters, FILTER_NAMES);

@@ -8,6 +8,7 @@ import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -104,6 +106,8 @@ class ApprovalController {
     }
 
     @GetMapping(LIST_PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
         ListFilters query = ListFilters.of(given, List.of("after"));
         List<OpenReview> found = workList.awaitingDecision(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
@@ -136,6 +140,8 @@ class ApprovalController {
     }
 
     @GetMapping("/desk/approval")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String show(
             @RequestParam String caller,
             @RequestParam String key,
@@ -191,12 +197,16 @@ class ApprovalController {
     }
 
     @PostMapping(LIST_PATH + "/approve")
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decideSelected(
                 form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
     @PostMapping(LIST_PATH + "/reject")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String reject(@RequestParam String reason, HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
         return decideSelected(
                 form,
@@ -230,7 +240,7 @@ class ApprovalController {
                 decision.accept(seen);
             } catch (ProblemException refused) {
                 String which = message(approves ? "approvals.not_approved" : "approvals.not_rejected", seen.key());
-                refusals.add(Message.ofUncapitalized(refused.problem()).prefixedWith(which));
+                refusals.add(Message.ofUncapitalized(refused).prefixedWith(which));
             }
         }
         int count = chosen.length - refusals.size();

@@ -4,11 +4,13 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
@@ -28,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,9 +38,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.propertyeditors.CustomCollectionEditor;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
-import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.WebDataBinder;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -104,16 +109,16 @@ class DecideTogetherController {
             String evidence,
             String reason) {
 
-        static Form of(String cause, MultiValueMap<String, String> fields) {
-            UnaryOperator<String> field = name ->
-                    Objects.requireNonNullElse(fields.getFirst(name), "").strip();
-            return new Form(
-                    cause,
-                    ID.matcher(field.apply("batch")).matches() ? Long.valueOf(field.apply("batch")) : null,
-                    fields.getOrDefault("selected", List.of()),
-                    field.apply("resolution"),
-                    field.apply("evidence"),
-                    field.apply("reason"));
+        Form {
+            cause = DeskRequests.typed(cause);
+            selected = Objects.requireNonNullElse(selected, List.of());
+            resolution = DeskRequests.typed(resolution);
+            evidence = DeskRequests.typed(evidence);
+            reason = DeskRequests.typed(reason);
+        }
+
+        Form withCause(String other) {
+            return new Form(other, batch, selected, resolution, evidence, reason);
         }
 
         /** Parses all selected values, so that a malformed one refuses the form before anything is stored. */
@@ -130,7 +135,15 @@ class DecideTogetherController {
         }
     }
 
+    /** Otherwise Spring splits a list's only value at its commas. */
+    @InitBinder
+    void keepValuesWhole(WebDataBinder binder) {
+        binder.registerCustomEditor(List.class, new CustomCollectionEditor(List.class));
+    }
+
     @GetMapping("/desk/many")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView form(
             @RequestParam String cause,
             @RequestParam @Nullable Long batch,
@@ -142,9 +155,10 @@ class DecideTogetherController {
     }
 
     @PostMapping("/desk/many/decide")
-    ModelAndView decide(
-            @RequestParam String cause, @RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
-        Form form = Form.of(cause, fields);
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    ModelAndView decide(@RequestParam String cause, @ModelAttribute("typed") Form typed, CurrentUser user) {
+        Form form = typed.withCause(cause);
         return runOrShowFormAgain(form, user, () -> {
             List<MatchResult> refunds = form.parseSelected(CALLER_KEY_VERSION);
             if (form.resolution().isEmpty()) {
@@ -169,8 +183,10 @@ class DecideTogetherController {
     }
 
     @PostMapping("/desk/many/approve")
-    ModelAndView approve(@RequestParam MultiValueMap<String, String> fields, CurrentUser user) {
-        Form form = Form.of(OpenReview.PROPOSED, fields);
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
+    ModelAndView approve(@ModelAttribute("typed") Form typed, CurrentUser user) {
+        Form form = typed.withCause(OpenReview.PROPOSED);
         return runOrShowFormAgain(form, user, () -> {
             Map<Long, String> effects = new HashMap<>();
             form.parseSelected(PROPOSAL_ID_AND_EFFECT)
@@ -188,12 +204,14 @@ class DecideTogetherController {
     }
 
     @PostMapping("/desk/many/clear/{cause:returned|unpaid|orphans|events}")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     ModelAndView clearFromInbox(
             @PathVariable String cause,
-            @RequestParam MultiValueMap<String, String> fields,
+            @ModelAttribute("typed") Form typed,
             CurrentUser user,
             RedirectAttributes redirect) {
-        Form form = Form.of(cause, fields);
+        Form form = typed.withCause(cause);
         return runOrShowFormAgain(form, user, () -> {
             String reason = ResolutionBody.requireText("reason", form.reason());
             int done = switch (cause) {
@@ -241,8 +259,11 @@ class DecideTogetherController {
 
     /** Refreshes the results page, and changes nothing. It is a POST because the refunds' keys would not fit into a URL. */
     @PostMapping("/desk/many/results")
-    ModelAndView refreshResults(@RequestParam MultiValueMap<String, String> fields) {
-        return resultsPage(fields.getOrDefault("refund", List.of()).stream()
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    ModelAndView refreshResults(@RequestParam(name = "refund", required = false) @Nullable List<String> refunds) {
+        return resultsPage(Stream.ofNullable(refunds)
+                .flatMap(List::stream)
                 .limit(BulkForms.MAX_ROWS)
                 .map(refund -> (refund + "/").split("/", -1))
                 .filter(parts -> Caller.isValid(parts[0]) && OperationKey.isValid(parts[1]))

@@ -11,6 +11,7 @@ import dev.refundfence.app.desk.refund.RefundSummary;
 import dev.refundfence.app.desk.refund.RefundViewModel;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.desk.refund.Timeline;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -25,6 +26,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -50,6 +52,8 @@ class DecisionController {
     }
 
     @GetMapping("/desk/decide")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView form(@RequestParam String caller, @RequestParam String key, CurrentUser user) {
         RefundViewModel view = views.read(caller, key, user);
         return decisionPage(view, DecisionForm.prefilledFor(view), user);
@@ -60,6 +64,8 @@ class DecisionController {
      * events since then, so that the operator sees what has changed.
      */
     @PostMapping("/desk/decide")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     ModelAndView decide(
             @RequestParam Instant seen,
             @RequestParam Map<String, String> fields,
@@ -93,6 +99,8 @@ class DecisionController {
      * time of its newest timeline event, so that it can mark newer events if the approval is refused.
      */
     @PostMapping("/desk/approve")
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
     String approve(
             @RequestParam long id,
             @RequestParam String effect,
@@ -107,6 +115,8 @@ class DecisionController {
     }
 
     @PostMapping("/desk/reject")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     String reject(
             @RequestParam long id,
             @RequestParam String rejection,

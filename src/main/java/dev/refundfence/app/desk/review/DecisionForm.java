@@ -125,7 +125,7 @@ public record DecisionForm(
     }
 
     public static ModelAndView withRefusal(ModelAndView page, ProblemException refused, CurrentUser user) {
-        page.setStatus(HttpStatusCode.valueOf(refused.problem().status()));
+        page.setStatus(HttpStatusCode.valueOf(refused.status()));
         return page.addObject(
                 Notice.ATTRIBUTE,
                 Notice.refusal(Message.refusal(refused, user).prefixedWith(message("decide.not_saved"))));

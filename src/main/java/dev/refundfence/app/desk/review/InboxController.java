@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.refund.RefundPageController;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -54,6 +56,8 @@ public class InboxController {
             String cause, int count, String sums, @Nullable String form) {}
 
     @GetMapping("/desk")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     String list(
             @RequestParam(defaultValue = "") String cause,
             @RequestParam(defaultValue = "AGE") WorkList.SortOrder order,
@@ -106,6 +110,8 @@ public class InboxController {
     }
 
     @GetMapping("/desk/news")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     ModelAndView answerPoll(@RequestParam int seen) {
         return RefundPageController.changeNoticeOrNoContent(
                 workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");

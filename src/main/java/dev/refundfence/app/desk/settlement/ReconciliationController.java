@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.ui.ModelMap;
@@ -87,6 +88,7 @@ public class ReconciliationController {
             Count count, List<Difference> rows, @Nullable String more) {}
 
     @GetMapping("/desk/reconciliation")
+    @PreAuthorize("hasRole('VIEWER')")
     String listFiles(CurrentUser user, Model model) {
         model.addAttribute("yesterday", FindController.periodLinks(user).get("yesterday"));
         model.addAttribute("accounts", settlements.accounts()).addAttribute("files", settlements.newestFiles());
@@ -94,6 +96,7 @@ public class ReconciliationController {
     }
 
     @PostMapping(UPLOAD_PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
     String upload(
             @RequestParam String provider,
             @RequestParam(defaultValue = "false") boolean force,
@@ -110,14 +113,13 @@ public class ReconciliationController {
                             .upload(provider, bytes, new Settlements.UploadOptions(name, force, refunds), user.name())
                             .id();
         } catch (ProblemException refused) {
-            List<String> lines = refused.problem()
-                    .detail()
+            List<String> lines = refused.detail()
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())
                     .toList();
             Message why = new Message(
-                    Message.translatedSummary(refused.problem().code()),
+                    Message.translatedSummary(refused.code()),
                     Message.toSentence(lines.getFirst().replaceFirst(":$", "")));
             model.addAttribute(Notice.ATTRIBUTE, Notice.refusal(why))
                     .addAttribute(
@@ -125,12 +127,13 @@ public class ReconciliationController {
                             lines.stream().skip(1).map(Message::toSentence).toList())
                     .addAttribute("provider", provider)
                     .addAttribute("refunds", refunds)
-                    .addAttribute("doubtful", refused.problem().code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
+                    .addAttribute("doubtful", refused.code().equals(OperatorProblem.FILE_DOUBTFUL.word()));
             return listFiles(user, model);
         }
     }
 
     @GetMapping(STATEMENT_PATH)
+    @PreAuthorize("hasRole('VIEWER')")
     ModelAndView statement(StatementParams view) {
         ModelMap model = new ModelMap();
         SettlementFile file = settlements.fileOrThrow(view.id());
@@ -147,6 +150,7 @@ public class ReconciliationController {
     }
 
     @GetMapping(STATEMENT_PATH + ".txt")
+    @PreAuthorize("hasRole('VIEWER')")
     ResponseEntity<String> download(StatementParams view) {
         return ResponseEntity.ok()
                 .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
@@ -155,6 +159,7 @@ public class ReconciliationController {
     }
 
     @PostMapping("/desk/reconciliation/explain")
+    @PreAuthorize("hasRole('REVIEWER')")
     ModelAndView explain(
             StatementParams view,
             @RequestParam String reason,
@@ -175,7 +180,7 @@ public class ReconciliationController {
                 settlements.recordExplanation(
                         view.id(), difference.substring(digest.length()).strip(), digest, reason, user.name());
             } catch (ProblemException refused) {
-                if (!refused.problem().code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
+                if (!refused.code().equals(OperatorProblem.DIFFERENCE_CHANGED.word())) {
                     throw refused;
                 }
                 changed++;

@@ -1,11 +1,12 @@
 package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.operator.ResolutionBody;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents.UndeliveredEvent;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.http.StrictJson;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import jakarta.validation.Valid;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.List;
@@ -13,9 +14,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -33,6 +37,11 @@ class EventsController {
         this.events = events;
     }
 
+    enum State implements LowerCaseEnum {
+        DEAD,
+        WAITING
+    }
+
     /** {@code passedOver} counts the ids that were skipped, because the event is unknown or not dead. */
     record Redriven(int redriven, int passedOver) {}
 
@@ -40,26 +49,23 @@ class EventsController {
      * Lists the events that are not delivered (see docs/how-to/events.md).
      *
      * @param state Either {@code dead} (retries have run out; the longest dead first) or {@code waiting} (the next one due first).
-     * @param limit The size of the page, from 1 to 500.
-     * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
     OperatorPage<UndeliveredEvent> listEvents(
-            @RequestParam(defaultValue = "dead") String state,
-            @RequestParam(defaultValue = "50") String limit,
-            @RequestParam @Nullable String cursor) {
-        int pageSize = OperatorPage.parseLimit(limit);
+            @RequestParam(defaultValue = "dead") State state, @Valid @ParameterObject PageQuery query) {
+        int pageSize = query.size();
         List<UndeliveredEvent> items = switch (state) {
-            case "dead" -> events.dead(OperatorPage.parseCursor(cursor), pageSize);
-            case "waiting" -> events.waiting(OperatorPage.parseCursor(cursor), pageSize);
-            default -> throw OperatorPage.invalidParameter("state must be dead or waiting");
+            case DEAD -> events.dead(query.after(PageCursor::parse), pageSize);
+            case WAITING -> events.waiting(query.after(PageCursor::parse), pageSize);
         };
         return OperatorPage.of(items, pageSize, last -> cursorOf(last).text());
     }
 
     /** Retries the delivery of dead events, whose retries had run out. Ids that are unknown or not dead are skipped. */
     @PostMapping("/redrive")
-    Redriven redriveEvents(@RequestBody(required = true) RedriveBody body, Principal operator) {
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    Redriven redriveEvents(@RequestBody RedriveBody body, Principal operator) {
         List<String> wanted = body.validEventIds();
         int redriven =
                 events.retryDeadEvents(wanted, operator.getName(), ResolutionBody.requireText("reason", body.reason()));

@@ -3,14 +3,15 @@ package dev.refundfence.app.operator.api;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -39,6 +40,7 @@ class LowBalancesController {
      * docs/how-to/operate.md).
      */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
     OperatorPage<LowBalance> listLowBalances() {
         return new OperatorPage<>(balances.list(), null);
     }
@@ -48,8 +50,9 @@ class LowBalancesController {
      * background.
      */
     @PostMapping("/{provider}/topped-up")
+    @PreAuthorize("hasRole('APPROVER')")
     OperatorPage<LowBalance> reportTopUp(
-            @PathVariable String provider, @RequestBody(required = true) TopUpBody body, Principal operator) {
+            @PathVariable String provider, @RequestBody TopUpBody body, Principal operator) {
         List<LowBalance> waiting = balances.list().stream()
                 .filter(low -> low.provider().equals(provider))
                 .toList();

@@ -9,10 +9,12 @@ import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.web.HandlerRules;
+import dev.refundfence.app.web.WebConfiguration;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.http.Problem;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.ProblemWriter;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictQuery;
 import dev.refundfence.sql.CommitUnknownException;
@@ -26,17 +28,16 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
-import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.CsrfConfigurer;
 import org.springframework.security.config.http.SessionCreationPolicy;
@@ -47,11 +48,10 @@ import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.authentication.logout.LogoutFilter;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Authentication and roles for {@code /operator/v1}. Other paths are not affected. */
+/** Authentication for {@code /operator/v1}. Each handler names the roles that it needs. */
 @Configuration(proxyBeanMethods = false)
-@Import({ProviderService.class})
+@Import({ProviderService.class, WebConfiguration.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Override
@@ -77,8 +77,9 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
     }
 
     @Bean
+    @Order(WebConfiguration.BEFORE_OTHER_PATHS)
     SecurityFilterChain operatorSecurity(
-            HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso) {
+            HttpSecurity http, RefundsProperties properties, Bulkhead bulkhead, SingleSignOn sso, HandlerRules rules) {
         if (!properties.review().allowPlainHttp()) {
             // Runs before the login, so that a browser does not prompt for a password.
             http.addFilterBefore(refusingFilter(RequestSecurityChecks::checkTls), LogoutFilter.class);
@@ -95,41 +96,16 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .addFilterAfter(refusingFilter(RequestSecurityChecks::checkContentType), AuthorizationFilter.class)
                 .addFilterAfter(perOperatorLimit(bulkhead), AuthorizationFilter.class)
                 .sessionManagement(session -> session.sessionCreationPolicy(SessionCreationPolicy.STATELESS))
-                .authorizeHttpRequests(requests -> requests.requestMatchers(
-                                HttpMethod.POST,
-                                "/operator/v1/batches/*/start",
-                                "/operator/v1/low-balances/*/topped-up",
-                                "/operator/v1/payments/*/*/erase",
-                                "/operator/v1/resolutions/*/approve")
-                        .hasAuthority("approver")
-                        .requestMatchers(
-                                HttpMethod.POST,
-                                "/operator/v1/batches",
-                                "/operator/v1/batches/*/check-again",
-                                "/operator/v1/refunds",
-                                "/operator/v1/reviews/**",
-                                "/operator/v1/payments/*/*/resolutions",
-                                "/operator/v1/webhook-gaps/*/accept",
-                                "/operator/v1/settlements/**")
-                        .hasAuthority("reviewer")
-                        .requestMatchers(
-                                HttpMethod.POST,
-                                "/operator/v1/batches/*/*",
-                                "/operator/v1/resolutions/*/reject",
-                                "/operator/v1/events/redrive",
-                                "/operator/v1/orphans/dismiss",
-                                "/operator/v1/refunds/*/*/restart-workflow")
-                        .hasAnyAuthority("reviewer", "approver")
-                        .requestMatchers(HttpMethod.PUT, "/operator/v1/providers/*")
-                        .hasAnyAuthority("reviewer", "approver")
-                        .requestMatchers(HttpMethod.GET, "/operator/v1/**")
-                        .hasAnyAuthority("viewer", "reviewer", "approver")
+                .authorizeHttpRequests(requests -> requests
+                        // The OpenAPI documents' handlers are springdoc's, and so have no rule of ours.
+                        .requestMatchers(HttpMethod.GET, "/operator/v1/api-docs*/**")
+                        .hasRole("VIEWER")
                         .anyRequest()
-                        .denyAll())
+                        .access(rules.forOperators()))
                 .httpBasic(basic -> basic.authenticationDetailsSource(RequestSecurityChecks::remoteIp)
                         .authenticationEntryPoint(OperatorApiConfiguration::refuseLogin))
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
-                        .accessDeniedHandler((request, response, refused) -> writeProblem(
+                        .accessDeniedHandler((request, response, refused) -> ProblemWriter.write(
                                 response,
                                 OperatorProblem.ROLE_MISSING.toProblem("your account lacks the role for this, one of "
                                         + List.of("viewer", "reviewer", "approver")))))
@@ -144,13 +120,9 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         try {
             chain.doFilter(request, response);
         } catch (ProblemException refused) {
-            Duration wait = refused.retryAfter();
-            if (wait != null) {
-                response.setHeader(HttpHeaders.RETRY_AFTER, "" + wait.toSeconds());
-            }
-            writeProblem(response, refused.problem());
+            ProblemWriter.write(response, refused);
         } catch (DatabaseFailedException | CommitUnknownException e) {
-            writeProblem(
+            ProblemWriter.write(
                     response,
                     RequestProblem.DATABASE_UNAVAILABLE.toProblem(
                             "nothing was done, because the token's roles could not be checked; send the same request again"));
@@ -162,13 +134,13 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
             throws IOException {
         if (refused instanceof PasswordAuthenticator.TooManyLoginsException) {
             response.setHeader(HttpHeaders.RETRY_AFTER, "" + PasswordAuthenticator.RETRY_AFTER.toSeconds());
-            writeProblem(
+            ProblemWriter.write(
                     response,
                     OperatorProblem.TOO_MANY_LOGINS.toProblem(
                             "too many logins failed or are waiting; try again after Retry-After seconds"));
         } else {
             response.setHeader(HttpHeaders.WWW_AUTHENTICATE, "Basic realm=\"refunds operators\"");
-            writeProblem(
+            ProblemWriter.write(
                     response,
                     OperatorProblem.CREDENTIALS_INVALID.toProblem(
                             "give an operator's name and password, or a token of the single sign-on"));
@@ -183,21 +155,14 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
         };
     }
 
-    private static Filter refusingFilter(Function<HttpServletRequest, @Nullable Problem> rule) {
+    private static Filter refusingFilter(Function<HttpServletRequest, @Nullable ProblemDetail> rule) {
         return (request, response, chain) -> {
-            Problem problem = rule.apply((HttpServletRequest) request);
+            ProblemDetail problem = rule.apply((HttpServletRequest) request);
             if (problem == null) {
                 chain.doFilter(request, response);
             } else {
-                writeProblem((HttpServletResponse) response, problem);
+                ProblemWriter.write((HttpServletResponse) response, problem);
             }
         };
-    }
-
-    private static void writeProblem(HttpServletResponse response, Problem problem) throws IOException {
-        response.setStatus(problem.status());
-        response.setContentType(MediaType.APPLICATION_PROBLEM_JSON_VALUE);
-        response.setCharacterEncoding(StandardCharsets.UTF_8);
-        response.getWriter().write(JsonMapper.shared().writeValueAsString(problem));
     }
 }

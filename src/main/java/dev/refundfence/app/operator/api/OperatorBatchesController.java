@@ -1,34 +1,34 @@
 package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.batch.BatchApi;
+import dev.refundfence.app.batch.BatchPageQuery;
 import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.ExportMapping;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.RequestReader;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.validation.Valid;
 import java.io.IOException;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.WebDataBinder;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * Operators' endpoints for the batches (uploaded files of refunds) of all callers. {@link OperatorApiConfiguration} has already
- * authenticated the operator and checked the role.
- */
+/** Operators' endpoints for the batches (uploaded files of refunds) of all callers. */
 @RestController
 @RequestMapping("/operator/v1/batches")
 class OperatorBatchesController {
@@ -54,12 +54,6 @@ class OperatorBatchesController {
      */
     record StopBody(@Nullable String reason) {}
 
-    /** Spring would otherwise take a query parameter such as {@code amount[0]} for a property path, and fail before it is refused. */
-    @InitBinder
-    void bindByConstructorOnly(WebDataBinder binder) {
-        binder.setDeclarativeBinding(true);
-    }
-
     /**
      * Uploads a file of refunds in a caller's name, as CSV or Excel. For an export with columns of its own, the query says how to read it.
      * Another operator must approve it.
@@ -68,7 +62,9 @@ class OperatorBatchesController {
      * @param name The file's name, for display.
      */
     @PostMapping
-    @RequestBody(
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
             required = true,
             content = {
                 @Content(mediaType = "text/csv", schema = @Schema(type = "string")),
@@ -87,22 +83,18 @@ class OperatorBatchesController {
         return api.upload(actor(operator), caller, name, request.getInputStream(), mapping);
     }
 
-    /**
-     * Lists the batches of all callers, the newest first.
-     *
-     * @param limit The size of the page, from 1 to 500. The default is 100.
-     * @param cursor The {@code next_cursor} of the page before.
-     */
+    /** Lists the batches of all callers, the newest first. */
     @GetMapping
-    BatchResponse.BatchPage listBatches(
-            @RequestParam(required = false) @Nullable String limit,
-            @RequestParam(required = false) @Nullable String cursor,
-            Principal operator) {
-        return api.list(actor(operator), limit, cursor);
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    BatchResponse.BatchPage listBatches(@Valid @ParameterObject BatchPageQuery page, Principal operator) {
+        return api.list(actor(operator), page);
     }
 
     /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     BatchResponse getBatch(@PathVariable String id, Principal operator) {
         return api.show(actor(operator), id);
     }
@@ -111,23 +103,23 @@ class OperatorBatchesController {
      * Lists the checked lines of a batch.
      *
      * @param verdict Only lines with this verdict, such as {@code refused} or {@code looks_repeated}.
-     * @param limit The size of the page, from 1 to 500. The default is 100.
-     * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping("/{id}/lines")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     BatchResponse.LinePage listBatchLines(
             @PathVariable String id,
-            @RequestParam(required = false) @Nullable String verdict,
-            @RequestParam(required = false) @Nullable String limit,
-            @RequestParam(required = false) @Nullable String cursor,
+            @RequestParam(required = false) @Nullable LineVerdict verdict,
+            @Valid @ParameterObject BatchPageQuery page,
             Principal operator) {
-        return api.lines(actor(operator), id, verdict, limit, cursor);
+        return api.lines(actor(operator), id, verdict, page);
     }
 
     /** Approves a checked batch, which starts it. The operator who uploaded it cannot approve it. */
     @PostMapping("/{id}/start")
-    BatchResponse startBatch(
-            @PathVariable String id, @RequestBody(required = true) StartBody body, Principal operator) {
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
+    BatchResponse startBatch(@PathVariable String id, @RequestBody StartBody body, Principal operator) {
         return api.start(actor(operator), id, body.digest(), body.payRepeats());
     }
 
@@ -136,32 +128,41 @@ class OperatorBatchesController {
      * refund has ended unpaid gets a successor key. A batch that has not started is cancelled.
      */
     @PostMapping("/{id}/check-again")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     BatchResponse checkBatchAgain(@PathVariable String id, Principal operator) {
         return api.checkAgain(actor(operator), id);
     }
 
     /** Pauses the batch: no further refund of it is sent to a provider. Only an operator can then resume it. */
     @PostMapping("/{id}/pause")
-    BatchResponse pauseBatch(@PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
+    BatchResponse pauseBatch(@PathVariable String id, @RequestBody StopBody body, Principal operator) {
         return api.pause(actor(operator), id, body.reason());
     }
 
     /** Resumes a paused batch. */
     @PostMapping("/{id}/resume")
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     BatchResponse resumeBatch(@PathVariable String id, Principal operator) {
         return api.resume(actor(operator), id);
     }
 
     /** Cancels every line that is not yet sent to its provider. Before the approval, this rejects the batch. */
     @PostMapping("/{id}/cancel")
-    BatchResponse cancelBatch(
-            @PathVariable String id, @RequestBody(required = true) StopBody body, Principal operator) {
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
+    BatchResponse cancelBatch(@PathVariable String id, @RequestBody StopBody body, Principal operator) {
         return api.cancel(actor(operator), id, body.reason());
     }
 
     /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
     @ApiResponse(responseCode = "200", content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
     @GetMapping("/{id}/result")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     void getBatchResult(@PathVariable String id, HttpServletResponse response, Principal operator) throws IOException {
         api.sendResultFile(actor(operator), id, response);
     }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
@@ -16,7 +17,6 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -90,6 +92,8 @@ class PaymentReviewController {
 
     /** Shows a payment with its balance, and the operators' decisions about the payment itself. */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
         // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
         // the details would let an operator decide on a change that they have not seen.
@@ -102,11 +106,13 @@ class PaymentReviewController {
 
     /** Submits an operator's decision about a payment, such as recording a bank transfer. It may need a second operator's approval. */
     @PostMapping("/resolutions")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolvePayment(
             @PathVariable String caller,
             @PathVariable String paymentId,
-            @RequestBody(required = true) ResolutionBody body,
+            @RequestBody ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome =
                 service.applyOrPropose(parsePaymentKey(caller, paymentId), body, operator.getName());
@@ -128,10 +134,11 @@ class PaymentReviewController {
      * cannot be undone, and is safe to repeat.
      */
     @PostMapping("/erase")
+    @PreAuthorize("hasRole('APPROVER')")
     Erasure erasePayment(
             @PathVariable String caller,
             @PathVariable String paymentId,
-            @RequestBody(required = true) ErasureBody body,
+            @RequestBody ErasureBody body,
             Principal operator) {
         String reason = ResolutionBody.requireText("reason", body.reason());
         Subject.OfPayment payment = parsePaymentKey(caller, paymentId);

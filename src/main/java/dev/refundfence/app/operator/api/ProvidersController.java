@@ -8,14 +8,15 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.failover.FailoverMonitor.RestoreQuestion;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -54,6 +55,7 @@ class ProvidersController {
 
     /** Shows whether sends to a provider are paused, and its rate limit. */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
     ControlsResponse getProviderControls(@PathVariable String provider) {
         return response(service.controlsOrThrow(provider));
     }
@@ -63,15 +65,17 @@ class ProvidersController {
      * pause.
      */
     @PutMapping
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     ControlsResponse changeProviderControls(
-            @PathVariable String provider, @RequestBody(required = true) ControlsBody body, Authentication operator) {
+            @PathVariable String provider, @RequestBody ControlsBody body, Authentication operator) {
         requireApproverUnlessPausing(operator, body);
         return response(service.changeControls(provider, body, operator.getName()));
     }
 
     // A resume or a new rate limit could allow more calls to the provider, and so needs an approver.
     private static void requireApproverUnlessPausing(Authentication operator, ControlsBody body) {
-        boolean approves = operator.getAuthorities().stream().anyMatch(role -> "approver".equals(role.getAuthority()));
+        boolean approves =
+                operator.getAuthorities().stream().anyMatch(role -> "ROLE_APPROVER".equals(role.getAuthority()));
         if (!approves && !body.isOnlyPause()) {
             throw new ProblemException(
                     OperatorProblem.ROLE_MISSING, "a reviewer may pause; an approver resumes and sets rate limits");

@@ -1,17 +1,19 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.http.StrictJson;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The API of {@link RefundRequestService}. {@link OperatorApiConfiguration} has authenticated the operator and checked the role. */
+/** The API of {@link RefundRequestService}. */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class RefundRequestsController {
@@ -49,8 +51,9 @@ class RefundRequestsController {
 
     /** Asks for a refund in a caller's name. It is sent only after another operator has approved it. For many refunds, upload a batch. */
     @PostMapping("/refunds")
-    RefundRequestService.RequestResult requestRefund(
-            @RequestBody(required = true) OperatorRefundBody body, Principal operator) {
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    RefundRequestService.RequestResult requestRefund(@RequestBody OperatorRefundBody body, Principal operator) {
         boolean all = Boolean.TRUE.equals(body.all());
         if (body.amountMinor() == null && !all) {
             throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");

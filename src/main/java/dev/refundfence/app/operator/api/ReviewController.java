@@ -1,6 +1,7 @@
 package dev.refundfence.app.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
@@ -19,7 +20,7 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
+import jakarta.validation.Valid;
 import java.security.Principal;
 import java.util.HashMap;
 import java.util.List;
@@ -28,21 +29,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 
-/**
- * The API with which operators see and decide refunds in manual review. {@link OperatorApiConfiguration} has already authenticated the
- * operator and checked the role.
- */
+/** The API with which operators see and decide refunds in manual review. */
 @RestController
 @RequestMapping(path = "/operator/v1", produces = MediaType.APPLICATION_JSON_VALUE)
 class ReviewController {
@@ -74,17 +75,16 @@ class ReviewController {
      *
      * @param reason Only reviews with this reason. Refunds that are held for approval have {@code held_approval}.
      * @param provider Only reviews at this provider.
-     * @param limit The size of the page, from 1 to 500.
-     * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping("/reviews")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     OperatorPage<ListedReview> listReviews(
             @RequestParam @Nullable String reason,
             @RequestParam @Nullable String provider,
-            @RequestParam(defaultValue = "50") String limit,
-            @RequestParam @Nullable String cursor) {
-        int pageSize = OperatorPage.parseLimit(limit);
-        PageCursor after = OperatorPage.parseCursor(cursor);
+            @Valid @ParameterObject PageQuery query) {
+        int pageSize = query.size();
+        PageCursor after = query.after(PageCursor::parse);
         // A decision is refused unless it quotes the item's current version. So read the versions first and the list
         // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
         // have not seen.
@@ -108,6 +108,8 @@ class ReviewController {
 
     /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */
     @GetMapping("/refunds/{caller}/{operationKey}")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
     RefundResponse getRefund(@PathVariable String caller, @PathVariable String operationKey) {
         RefundKey key = parseRefundKey(caller, operationKey);
         // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
@@ -120,15 +122,11 @@ class ReviewController {
     /**
      * Lists the orphans: what providers have reported that belongs to no payment of ours. A page may be short
      * and still have a {@code next_cursor}.
-     *
-     * @param limit The size of the page, from 1 to 500.
-     * @param cursor The {@code next_cursor} of the page before.
      */
     @GetMapping("/orphans")
-    OperatorPage<Orphan> listOrphans(
-            @RequestParam(defaultValue = "50") String limit, @RequestParam(defaultValue = "0") String cursor) {
-        int pageSize = OperatorPage.parseLimit(limit);
-        Orphans.Page page = reviews.orphans(OperatorPage.parseNumber("cursor", cursor), pageSize);
+    @PreAuthorize("hasRole('VIEWER')")
+    OperatorPage<Orphan> listOrphans(@Valid @ParameterObject PageQuery query) {
+        Orphans.Page page = reviews.orphans(Objects.requireNonNullElse(query.after(Long::valueOf), 0L), query.size());
         return new OperatorPage<>(
                 page.items(), page.next() == null ? null : page.next().toString());
     }
@@ -143,7 +141,8 @@ class ReviewController {
 
     /** Takes orphans (providers' reports that match no payment of ours) off the operators' list. */
     @PostMapping("/orphans/dismiss")
-    Dismissed dismissOrphans(@RequestBody(required = true) DismissBody body, Principal operator) {
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    Dismissed dismissOrphans(@RequestBody DismissBody body, Principal operator) {
         List<Long> ids = body.ids().stream().filter(Objects::nonNull).toList();
         if (ids.isEmpty() || ids.size() > Reviews.MAX_PAGE_SIZE) {
             throw StrictJson.invalid("ids must be 1 to " + Reviews.MAX_PAGE_SIZE + " ids of orphans");
@@ -156,11 +155,13 @@ class ReviewController {
 
     /** Submits an operator's decision about a refund. It is applied at once, unless it needs a second operator's approval. */
     @PostMapping("/reviews/{caller}/{operationKey}/resolutions")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> resolveRefund(
             @PathVariable String caller,
             @PathVariable String operationKey,
-            @RequestBody(required = true) ResolutionBody body,
+            @RequestBody ResolutionBody body,
             Principal operator) {
         ReviewService.Outcome outcome = service.applyOrPropose(
                 new Subject.OfRefund(parseRefundKey(caller, operationKey)), body, operator.getName());
@@ -176,9 +177,10 @@ class ReviewController {
 
     /** Approves and applies a decision that another operator has proposed. A refund that is held for approval is then sent. */
     @PostMapping("/resolutions/{id}/approve")
-    ReviewService.Outcome approveProposal(
-            @PathVariable String id, @RequestBody(required = true) ApprovalBody body, Principal operator) {
-        return service.approve(OperatorPage.parseNumber("id", id), body.effect(), operator.getName());
+    @PreAuthorize("hasRole('APPROVER')")
+    @CallerScoped
+    ReviewService.Outcome approveProposal(@PathVariable long id, @RequestBody ApprovalBody body, Principal operator) {
+        return service.approve(id, body.effect(), operator.getName());
     }
 
     /**
@@ -190,9 +192,10 @@ class ReviewController {
 
     /** Rejects a decision that awaits approval, or withdraws your own. A refund that is held for approval is cancelled. */
     @PostMapping("/resolutions/{id}/reject")
-    ReviewService.Outcome rejectProposal(
-            @PathVariable String id, @RequestBody(required = true) RejectionBody body, Principal operator) {
-        return service.reject(OperatorPage.parseNumber("id", id), body.reason(), operator.getName());
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
+    ReviewService.Outcome rejectProposal(@PathVariable long id, @RequestBody RejectionBody body, Principal operator) {
+        return service.reject(id, body.reason(), operator.getName());
     }
 
     /** Parses the key from a path; a malformed one is a 404. Does not check that the refund exists. */

@@ -6,7 +6,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
-import dev.refundfence.http.Problem;
+import dev.refundfence.http.ProblemException;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,8 +63,7 @@ record ReviewStateResponse(
 
         static Choice of(ReviewState.Choice choice) {
             ResolutionAnswer.Refused obstacle = choice.obstacle();
-            Problem problem =
-                    obstacle == null ? null : ReviewService.toProblem(obstacle).problem();
+            ProblemException problem = obstacle == null ? null : ReviewService.toProblem(obstacle);
             return new Choice(
                     choice.resolution().word(),
                     choice.needsApproval(),

@@ -6,7 +6,6 @@ import dev.refundfence.engine.settlement.Statement;
 import dev.refundfence.http.RequestReader;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
@@ -15,9 +14,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -53,20 +54,22 @@ class SettlementController {
      * @param refunds The number of refunds that the provider's own summary of the period shows. A file with another number is refused.
      */
     @PostMapping("/{provider}")
-    @RequestBody(required = true, content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
+    @PreAuthorize("hasRole('REVIEWER')")
+    @io.swagger.v3.oas.annotations.parameters.RequestBody(
+            required = true,
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = "string")))
     @ApiResponse(responseCode = "200", description = "Compared")
     @ApiResponse(responseCode = "202", description = "Still being stored or compared")
     ResponseEntity<SettlementFile> uploadSettlementFile(
             @PathVariable String provider,
             @RequestParam(defaultValue = "") String name,
             @RequestParam(defaultValue = "false") boolean force,
-            @RequestParam(required = false) @Nullable String refunds,
+            @RequestParam(required = false) @Nullable Long refunds,
             HttpServletRequest request,
             Principal operator)
             throws IOException {
         RequestReader.requireCsv(request);
-        var options = new Settlements.UploadOptions(
-                name, force, refunds == null ? null : OperatorPage.parseNumber("refunds", refunds));
+        var options = new Settlements.UploadOptions(name, force, refunds);
         SettlementFile file = settlements.upload(provider, request.getInputStream(), options, operator.getName());
         return ResponseEntity.status(file.state().equals(SettlementFile.DONE) ? HttpStatus.OK : HttpStatus.ACCEPTED)
                 .body(file);
@@ -77,8 +80,9 @@ class SettlementController {
      * interrupted file again.
      */
     @GetMapping("/{id}")
-    SettlementFile getSettlementFile(@PathVariable String id) {
-        return settlements.fileOrThrow(OperatorPage.parseNumber("id", id));
+    @PreAuthorize("hasRole('VIEWER')")
+    SettlementFile getSettlementFile(@PathVariable long id) {
+        return settlements.fileOrThrow(id);
     }
 
     /**
@@ -88,20 +92,16 @@ class SettlementController {
      * @param since The day from which to compare, such as {@code 2026-12-24} (UTC).
      */
     @GetMapping("/{id}/statement")
-    Statement getStatement(@PathVariable String id, @RequestParam(required = false) @Nullable String since) {
-        return settlements.statement(OperatorPage.parseNumber("id", id), since);
+    @PreAuthorize("hasRole('VIEWER')")
+    Statement getStatement(@PathVariable long id, @RequestParam(required = false) @Nullable String since) {
+        return settlements.statement(id, since);
     }
 
     /** Closes an open difference with the operator's explanation. It changes no amount. */
     @PostMapping("/{id}/explanations")
-    Explained explainDifference(
-            @PathVariable String id, @RequestBody(required = true) ExplanationBody body, Principal operator) {
-        settlements.recordExplanation(
-                OperatorPage.parseNumber("id", id),
-                body.providerRefundId(),
-                body.digest(),
-                body.reason(),
-                operator.getName());
+    @PreAuthorize("hasRole('REVIEWER')")
+    Explained explainDifference(@PathVariable long id, @RequestBody ExplanationBody body, Principal operator) {
+        settlements.recordExplanation(id, body.providerRefundId(), body.digest(), body.reason(), operator.getName());
         return new Explained("explained");
     }
 }

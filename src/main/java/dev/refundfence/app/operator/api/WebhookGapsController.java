@@ -6,15 +6,16 @@ import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.review.WebhookGaps.Gap;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.http.Created;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -44,15 +45,17 @@ class WebhookGapsController {
 
     /** Lists the times from which a provider's webhooks may be missing (see docs/explanation/failover.md). */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
     OperatorPage<Gap> listWebhookGaps() {
         return new OperatorPage<>(gaps.listOpen(), null);
     }
 
     /** Proposes to go on without the provider's possibly lost webhooks, for all its payments. A second operator must approve that. */
     @PostMapping("/{provider}/accept")
+    @PreAuthorize("hasRole('REVIEWER')")
     @ResponseStatus(HttpStatus.CREATED)
     ResponseEntity<ReviewService.Outcome> acceptWebhookGap(
-            @PathVariable String provider, @RequestBody(required = true) AcceptBody body, Principal operator) {
+            @PathVariable String provider, @RequestBody AcceptBody body, Principal operator) {
         var grounds = new Proposal.Justification(
                 ResolutionBody.requireText("evidence", body.evidence()),
                 ResolutionBody.requireText("reason", body.reason()));

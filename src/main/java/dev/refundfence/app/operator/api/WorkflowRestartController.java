@@ -1,5 +1,6 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
@@ -12,7 +13,6 @@ import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Replaces a refund's stuck workflow run. That is safe at any time, because the database, not the run, guards against paying twice. */
@@ -60,10 +62,12 @@ class WorkflowRestartController {
     @PostMapping(
             path = "/operator/v1/refunds/{caller}/{operationKey}/restart-workflow",
             produces = MediaType.APPLICATION_JSON_VALUE)
+    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
+    @CallerScoped
     RestartedWorkflow restartWorkflow(
             @PathVariable String caller,
             @PathVariable String operationKey,
-            @RequestBody(required = true) RestartWorkflowBody body,
+            @RequestBody RestartWorkflowBody body,
             Principal operator) {
         String why = ResolutionBody.requireText("reason", body.reason());
         RefundKey key = ReviewController.parseRefundKey(caller, operationKey);

@@ -44,6 +44,6 @@ class DayRangeTest {
         assertThatThrownBy(() -> days(Map.of(name, value)))
                 .isInstanceOfSatisfying(
                         ProblemException.class,
-                        refused -> assertThat(refused.problem().detail()).contains(refusal));
+                        refused -> assertThat(refused.detail()).contains(refusal));
     }
 }

@@ -92,7 +92,7 @@ class BulkTest {
         try {
             return decision.get().status();
         } catch (ProblemException refused) {
-            return refused.problem().code();
+            return refused.code();
         }
     }
 }

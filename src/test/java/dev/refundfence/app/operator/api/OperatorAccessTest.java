@@ -113,7 +113,7 @@ class OperatorAccessTest {
 
     @Test
     void change_without_json_is_refused_before_it_reaches_a_controller() {
-        assertThat(send("POST", "/operator/v1/reviews/of-a-later-version", "Content-Type", "text/plain"))
+        assertThat(send("POST", "/operator/v1/batches/1/resume", "Content-Type", "text/plain"))
                 .isEqualTo("415 media_type_unsupported");
     }
 }

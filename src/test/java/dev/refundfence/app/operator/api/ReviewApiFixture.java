@@ -131,7 +131,7 @@ final class ReviewApiFixture implements AutoCloseable {
         ReviewController.class,
         SettlementController.class,
         Settlements.class,
-        OperatorMvcConfiguration.class,
+        OperatorDocumentConfiguration.class,
         OperatorBatchesController.class,
         BatchApi.class,
         BatchFileService.class,

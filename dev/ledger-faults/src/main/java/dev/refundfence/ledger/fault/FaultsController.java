@@ -2,26 +2,22 @@ package dev.refundfence.ledger.fault;
 
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
-import dev.refundfence.http.RequestReader;
 import dev.refundfence.http.StrictJson;
-import dev.refundfence.http.StrictQuery;
 import dev.refundfence.ledger.book.Bookkeeper;
 import dev.refundfence.ledger.book.Bookkeeper.ChangeResult;
 import dev.refundfence.ledger.book.Bookkeeper.PendingOutcome;
 import dev.refundfence.ledger.book.EntryKey;
 import dev.refundfence.ledger.book.EntryResult;
 import dev.refundfence.ledger.fault.FaultPlan.PlanBody;
-import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import org.springframework.context.annotation.Profile;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /**
  * Lets tests choose the failures that the ledger simulates, and see what money moved whatever the replies said. Profiles dev and test only.
@@ -29,7 +25,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 @RestController
 @Profile({"dev", "test"})
 @RequestMapping("/ledger/_faults")
-class FaultsController implements WebMvcConfigurer {
+class FaultsController {
 
     private final FaultPlan plan;
     private final MovedMoney movedMoney;
@@ -47,14 +43,9 @@ class FaultsController implements WebMvcConfigurer {
     /** Whether the request changed the refund's status ({@code applied}), and the refund as it is afterwards ({@code answer}). */
     record StatusChangeResponse(boolean applied, EntryResult answer) {}
 
-    @Override
-    public void addInterceptors(InterceptorRegistry registry) {
-        registry.addInterceptor(new StrictQuery()).addPathPatterns("/ledger/_faults/**");
-    }
-
     @PutMapping
-    FaultPlan.PlanResponse replacePlan(HttpServletRequest request) {
-        return plan.replace(RequestReader.readBody(request, PlanBody.class));
+    FaultPlan.PlanResponse replacePlan(@RequestBody PlanBody body) {
+        return plan.replace(body);
     }
 
     @GetMapping
@@ -68,8 +59,7 @@ class FaultsController implements WebMvcConfigurer {
     }
 
     @PostMapping("/status-changes")
-    StatusChangeResponse changeStatus(HttpServletRequest request) {
-        StatusChangeBody body = RequestReader.readBody(request, StatusChangeBody.class);
+    StatusChangeResponse changeStatus(@RequestBody StatusChangeBody body) {
         EntryKey refund = new EntryKey(body.caller(), body.txId());
         ChangeResult changed = switch (body.change()) {
             case "ok" -> bookkeeper.finishPendingRefund(refund, PendingOutcome.OK);

@@ -5,59 +5,25 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.http.ApiDocumentCustomizer;
 import dev.refundfence.http.ProblemCode;
-import dev.refundfence.http.RequestReader;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import io.swagger.v3.oas.models.servers.Server;
-import jakarta.servlet.http.HttpServletRequest;
 import java.lang.reflect.Executable;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springdoc.core.filters.OpenApiMethodFilter;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.MethodParameter;
-import org.springframework.core.annotation.Order;
-import org.springframework.web.bind.support.WebDataBinderFactory;
-import org.springframework.web.context.request.NativeWebRequest;
-import org.springframework.web.method.support.HandlerMethodArgumentResolver;
-import org.springframework.web.method.support.ModelAndViewContainer;
-import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/**
- * Reads the request bodies of this package's controllers strictly (an unknown field is an error), and completes their OpenAPI document. A
- * controller marks its body with Swagger's {@link RequestBody}, because Spring's own annotation would parse it leniently.
- */
+/** Completes the OpenAPI document of this package's controllers. */
 @Configuration(proxyBeanMethods = false)
-@Order(0) // Before SignedPaths, which resolves the same annotation for the callers' API.
-class OperatorMvcConfiguration implements WebMvcConfigurer, HandlerMethodArgumentResolver {
-
-    @Override
-    public void addArgumentResolvers(List<HandlerMethodArgumentResolver> resolvers) {
-        resolvers.add(this);
-    }
-
-    @Override
-    public boolean supportsParameter(MethodParameter parameter) {
-        return isOperatorApi(parameter.getExecutable()) && parameter.hasParameterAnnotation(RequestBody.class);
-    }
-
-    @Override
-    public Object resolveArgument(
-            MethodParameter parameter,
-            @Nullable ModelAndViewContainer view,
-            NativeWebRequest request,
-            @Nullable WebDataBinderFactory binders) {
-        return RequestReader.readBody((HttpServletRequest) request.getNativeRequest(), parameter.getParameterType());
-    }
+class OperatorDocumentConfiguration {
 
     @Bean
     OpenApiMethodFilter operatorApiMethodFilter() {
-        return OperatorMvcConfiguration::isOperatorApi;
+        return OperatorDocumentConfiguration::isOperatorApi;
     }
 
     @Bean
@@ -81,6 +47,6 @@ class OperatorMvcConfiguration implements WebMvcConfigurer, HandlerMethodArgumen
     }
 
     private static boolean isOperatorApi(Executable method) {
-        return method.getDeclaringClass().getPackageName().equals(OperatorMvcConfiguration.class.getPackageName());
+        return method.getDeclaringClass().getPackageName().equals(OperatorDocumentConfiguration.class.getPackageName());
     }
 }

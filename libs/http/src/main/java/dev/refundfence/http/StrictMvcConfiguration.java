@@ -1,0 +1,103 @@
+package dev.refundfence.http;
+
+import dev.refundfence.core.LowerCaseEnum;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.convert.converter.ConverterFactory;
+import org.springframework.format.FormatterRegistry;
+import org.springframework.http.converter.HttpMessageConverters;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.web.ErrorResponse;
+import org.springframework.web.bind.ServletRequestBindingException;
+import org.springframework.web.bind.WebDataBinder;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.InitBinder;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.handler.HandlerExceptionResolverComposite;
+import org.springframework.web.servlet.support.ExtendedServletRequestDataBinder;
+
+/** Makes Spring MVC's ordinary annotations strict for every controller, because an amount or a filter must never be guessed. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnWebApplication
+@Import({HandlerLookup.class, StrictMvcConfiguration.RecordBinding.class})
+public class StrictMvcConfiguration implements WebMvcConfigurer {
+
+    @Override
+    public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
+        converters.addCustomConverter(new StrictJsonConverter());
+    }
+
+    @Override
+    public void addFormatters(FormatterRegistry registry) {
+        registry.addConverterFactory(new EnumWords());
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        // After StrictQuery.
+        registry.addInterceptor(new IdempotencyKeyCheck()).order(1);
+    }
+
+    /** Uses up the nonce of an invalid request whose controller would have recorded it. A replay is then refused as a replay. */
+    @Override
+    public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+        var others = new HandlerExceptionResolverComposite();
+        others.setExceptionResolvers(List.copyOf(resolvers));
+        resolvers.addFirst((request, response, handler, failure) -> {
+            boolean isRefusal = failure instanceof ErrorResponse || failure instanceof HttpMessageNotReadableException;
+            if (isRefusal
+                    && request.getAttribute(RequestNonce.ATTRIBUTE) instanceof RequestNonce nonce
+                    && !nonce.wasChecked()) {
+                try {
+                    nonce.recordOrRefuse();
+                } catch (RuntimeException replayOrOutage) {
+                    return others.resolveException(request, response, handler, replayOrOutage);
+                }
+            }
+            return null;
+        });
+    }
+
+    /** Fills a record only from the parameters and path variables that have its components' names. */
+    @ControllerAdvice
+    static class RecordBinding {
+
+        @InitBinder
+        void restrict(WebDataBinder binder, HttpServletRequest request) throws ServletRequestBindingException {
+            // Spring would take a name such as amount[x] for a property path, and fail.
+            if (binder.getTargetType() != null
+                    && request.getParameterMap().keySet().stream().anyMatch(name -> name.contains("["))) {
+                throw new ServletRequestBindingException("a parameter's name has a bracket");
+            }
+            binder.setDeclarativeBinding(true);
+            // Otherwise "!caller" stands in for "caller", unseen by the checks of that parameter.
+            binder.setFieldDefaultPrefix(null);
+            if (binder instanceof ExtendedServletRequestDataBinder withHeaders) {
+                // Otherwise a header "Amount", which no signature covers, stands in for the parameter "amount".
+                withHeaders.setHeaderPredicate(header -> false);
+            }
+        }
+    }
+
+    /** Reads {@code manual_review} as {@code MANUAL_REVIEW}. An empty text is null, as for every enum in Spring. */
+    private static final class EnumWords implements ConverterFactory<String, LowerCaseEnum> {
+
+        @Override
+        public <T extends LowerCaseEnum> Converter<String, @Nullable T> getConverter(Class<T> type) {
+            return word -> word.isEmpty()
+                    ? null
+                    : Stream.of(type.getEnumConstants())
+                            .filter(constant -> constant.name().equalsIgnoreCase(word))
+                            .findAny()
+                            .orElseThrow(() -> new IllegalArgumentException("no such " + type.getSimpleName()));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.refundfence.app.web;
+
+import dev.refundfence.http.ProblemWriter;
+import dev.refundfence.http.RequestProblem;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.springframework.core.annotation.Order;
+import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.web.firewall.RequestRejectedException;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.RestControllerAdvice;
+
+/** Keeps the refusals that Spring Security throws inside Spring MVC from being answered as unexpected exceptions. */
+@RestControllerAdvice
+@Order(0)
+class SecurityProblems {
+
+    /** The filter chain answers it, in the same way as its own denials. */
+    @ExceptionHandler
+    void denied(AccessDeniedException denied) {
+        throw denied;
+    }
+
+    /** The firewall checks a parameter's name or a header only when it is read. */
+    @ExceptionHandler(RequestRejectedException.class)
+    void illegalCharacter(HttpServletResponse response) throws IOException {
+        ProblemWriter.write(
+                response,
+                RequestProblem.REQUEST_INVALID.toProblem(
+                        "a parameter's name or a header has a control character or an unassigned one; remove it"));
+    }
+}
