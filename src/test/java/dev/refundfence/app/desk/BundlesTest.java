@@ -226,8 +226,8 @@ class BundlesTest {
     private static Set<String> namedKeys() {
         Set<String> keys = all("#\\{" + KEY, TEMPLATES);
         keys.addAll(all("\"" + KEY + "\"", CODE));
-        // The name of the bundles.
-        keys.remove("desk.messages");
+        // The names of the bundles and of a webjar.
+        keys.removeAll(Set.of("desk.messages", "htmx.org"));
         return keys;
     }
 

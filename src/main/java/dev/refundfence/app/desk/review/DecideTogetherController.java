@@ -110,7 +110,8 @@ class DecideTogetherController {
             String reason) {
 
         Form {
-            cause = DeskRequests.typed(cause);
+            // Not stripped, because CallerAccessInterceptor has checked the cause as it was sent.
+            cause = Objects.requireNonNullElse(cause, "");
             selected = Objects.requireNonNullElse(selected, List.of());
             resolution = DeskRequests.typed(resolution);
             evidence = DeskRequests.typed(evidence);
