@@ -26,6 +26,8 @@ spring:
   servlet.multipart.enabled: false
   # No static files but the desk's: a path that no controller serves is a 404.
   web.resources.add-mappings: false
+  # The webjars locator would turn it on, and with it a filter that rewrites the pages' links.
+  web.resources.chain.enabled: false
   thymeleaf:
     prefix: classpath:/desk/templates/
     # A failure while rendering gives an error page instead of half a page.
@@ -42,7 +44,6 @@ server:
   tomcat.keep-alive-timeout: 75s
   # An authenticating proxy's tokens and cookies exceed the default of 8 KB. HeaderLimitFilter limits the headers that we parse.
   max-http-request-header-size: 64KB
-  error.include-message: never
 
 springdoc:
   # The operator API's document, behind the operators' login. CallersDocument serves the callers' at /v3/api-docs.

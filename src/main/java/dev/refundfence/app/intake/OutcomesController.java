@@ -1,18 +1,18 @@
 package dev.refundfence.app.intake;
 
-import static dev.refundfence.http.SignedPaths.CALLER;
-
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.report.OutcomeFeed;
 import io.swagger.v3.oas.annotations.Operation;
+import java.security.Principal;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The feed of outcomes, for a caller that follows many refunds. */
 @RestController
+@PreAuthorize("hasRole('CALLER')")
 class OutcomesController {
 
     private final OutcomeFeed feed;
@@ -29,8 +29,7 @@ class OutcomesController {
      */
     @GetMapping("/v1/outcomes")
     @Operation(operationId = "listOutcomes", summary = "List refunds that have a new outcome")
-    OutcomesResponse list(
-            @RequestAttribute(CALLER) String caller, @RequestParam(required = false) @Nullable String cursor) {
-        return OutcomesResponse.of(feed.after(new Caller(caller), cursor));
+    OutcomesResponse list(Principal caller, @RequestParam(required = false) @Nullable String cursor) {
+        return OutcomesResponse.of(feed.after(new Caller(caller.getName()), cursor));
     }
 }

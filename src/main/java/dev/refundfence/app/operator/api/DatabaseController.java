@@ -10,14 +10,15 @@ import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.failover.PlannedMove.Destination;
 import dev.refundfence.engine.failover.PlannedMove.SealStatus;
 import dev.refundfence.http.ProblemException;
-import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import java.security.Principal;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -84,20 +85,23 @@ class DatabaseController {
 
     /** Shows whether the database is sealed, and which server this instance has reached (see docs/how-to/move-the-database.md). */
     @GetMapping
+    @PreAuthorize("hasRole('VIEWER')")
     SealResponse getDatabaseSeal() {
         return SealResponse.of(move.status());
     }
 
     /** Stops new calls to providers, and seals the database once none is in flight. Repeat the request while the phase is sealing. */
     @PostMapping("/seal")
-    SealResponse sealDatabase(@RequestBody(required = true) SealBody body, Principal operator) {
+    @PreAuthorize("hasRole('APPROVER')")
+    SealResponse sealDatabase(@RequestBody SealBody body, Principal operator) {
         var by = new AuditInfo(operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         return statusOrProblem(() -> move.seal(by));
     }
 
     /** Opens the sealed database on the server that its address now leads to. */
     @PostMapping("/unseal")
-    SealResponse unsealDatabase(@RequestBody(required = true) UnsealBody body, Principal operator) {
+    @PreAuthorize("hasRole('APPROVER')")
+    SealResponse unsealDatabase(@RequestBody UnsealBody body, Principal operator) {
         var by = new AuditInfo(operator.getName(), ResolutionBody.requireText("reason", body.reason()));
         return statusOrProblem(() -> move.unseal(body.toDestination(), by));
     }
