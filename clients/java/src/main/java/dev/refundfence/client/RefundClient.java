@@ -36,7 +36,7 @@ public interface RefundClient {
      * The caller's refunds that have ended, or got another outcome, since {@code cursor}. An outcome is listed from a minute after it has
      * happened (docs/how-to/events.md).
      *
-     * @param cursor the {@link OutcomePage#nextCursor} of the page before; null to begin at the present, with a {@link OutcomePage#gap}
+     * @param cursor the {@link OutcomePage#nextCursor} of the page before; null to begin an hour ago, with a {@link OutcomePage#gap}
      */
     OutcomePage outcomes(@Nullable String cursor);
 

@@ -32,6 +32,9 @@ public record OutcomeFeed(Transactions transactions) {
     /** A day less than events are kept. */
     private static final Duration OLDEST_CURSOR = Duration.ofDays(29);
 
+    /** How far back the feed resumes after a gap. Events of that time may not be committed yet, and listing a refund again is harmless. */
+    private static final Duration OVERLAP = Duration.ofHours(1);
+
     /**
      * One page of the feed.
      *
@@ -43,7 +46,8 @@ public record OutcomeFeed(Transactions transactions) {
 
     /**
      * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if an operator has since
-     * adopted a database that may have lost commits.
+     * adopted a database that may have lost commits. That page's next cursor leads to the stored events since the old cursor's time, or since
+     * now if it has none, and to an hour before that.
      */
     public Page after(Caller caller, @Nullable String cursor) {
         return transactions.read(sql -> {
@@ -54,11 +58,13 @@ public record OutcomeFeed(Transactions transactions) {
                             .orElse(0L)
                     + ".";
             var end = new PageCursor(now.minus(LAG), 0);
-            PageCursor start = parse(cursor, epoch);
-            if (start == null
+            PageCursor start = parse(cursor);
+            if (cursor == null
+                    || start == null
+                    || !cursor.startsWith(epoch)
                     || start.sortTime().isBefore(now.minus(OLDEST_CURSOR))
                     || start.sortTime().isAfter(now)) {
-                return new Page(List.of(), epoch + end.text(), false, true);
+                return new Page(List.of(), epoch + resumeAfterGap(start, now).text(), true, true);
             }
             List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
             boolean hasMore = events.size() == EVENTS_PER_PAGE;
@@ -67,12 +73,18 @@ public record OutcomeFeed(Transactions transactions) {
         });
     }
 
-    /** Null unless the cursor is one of this epoch. */
-    private static @Nullable PageCursor parse(@Nullable String cursor, String epoch) {
+    /** A caller reads again only the refunds that it still follows. A return of an older refund must reach it through the feed. */
+    private static PageCursor resumeAfterGap(@Nullable PageCursor old, Instant now) {
+        Instant wanted = (old == null || old.sortTime().isAfter(now) ? now : old.sortTime()).minus(OVERLAP);
+        // Not the very oldest, which would be too old by the next request.
+        Instant earliest = now.minus(OLDEST_CURSOR).plus(OVERLAP);
+        return new PageCursor(wanted.isBefore(earliest) ? earliest : wanted, 0);
+    }
+
+    /** The position in a cursor of any epoch; null if the cursor is null or malformed. */
+    private static @Nullable PageCursor parse(@Nullable String cursor) {
         try {
-            return cursor != null && cursor.startsWith(epoch)
-                    ? PageCursor.parse(cursor.substring(epoch.length()))
-                    : null;
+            return cursor == null ? null : PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1));
         } catch (IllegalArgumentException malformed) {
             return null;
         }

@@ -116,6 +116,33 @@ class OutcomeFeedTest {
                 });
     }
 
+    @Test
+    void the_cursor_of_a_gap_does_not_pass_an_event_whose_commit_is_stalled() {
+        long job = store.accepted();
+        Instant at = now().minus(Duration.ofMinutes(5));
+        try (Paused<Integer> stalled = Paused.at(
+                PausePoint.BEFORE_COMMIT, () -> store.transactions.write(sql -> insertReturn(sql, job, at)))) {
+            String cursor = feed.after(StoreFixture.SHOP, null).nextCursor();
+            stalled.goOn();
+
+            assertThat(keys(feed.after(StoreFixture.SHOP, cursor))).containsExactly(key(job));
+        }
+    }
+
+    @Test
+    void after_an_adoption_or_a_long_absence_the_feed_lists_what_it_still_has_since_the_old_cursor() {
+        long job = store.accepted();
+        Instant at = now().minus(Duration.ofDays(2));
+        store.transactions.write(sql -> insertReturn(sql, job, at));
+        String beforeAdoption = (epoch() - 1) + "." + new PageCursor(at.plusSeconds(600), 0).text();
+
+        assertThat(List.of(beforeAdoption, cursorOfDaysAgo(40))).allSatisfy(cursor -> {
+            OutcomeFeed.Page gap = feed.after(StoreFixture.SHOP, cursor);
+            assertThat(List.of(gap.gap(), gap.hasMore())).containsOnly(true);
+            assertThat(keys(feed.after(StoreFixture.SHOP, gap.nextCursor()))).containsExactly(key(job));
+        });
+    }
+
     private static int insertReturn(DSLContext sql, long jobId, Instant at) {
         return sql.insertInto(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.EVENT_ID, UUID.randomUUID().toString())
