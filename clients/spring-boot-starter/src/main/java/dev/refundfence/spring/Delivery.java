@@ -74,7 +74,7 @@ final class Delivery {
     private void readFeed(Claim claim) {
         OutcomePage page = client.outcomes(claim.body().isEmpty() ? null : claim.body());
         if (page.gap()) {
-            outbox.makeWatchedRefundsDue();
+            outbox.makeWatchedRefundsDue(claim);
         }
         for (Refund refund : page.refunds()) {
             // A state that this version does not know has no text.
@@ -209,8 +209,7 @@ final class Delivery {
         if (claim.lastNotifiedOutcome() == null) {
             recordProblemAndRetryLater(claim, problem);
         } else {
-            outbox.inRelayTransaction(
-                    () -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), Duration.ofMinutes(1)));
+            outbox.postpone(claim, Duration.ofMinutes(1));
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.refundfence.spring;
 
 import dev.refundfence.client.TraceParent;
-import java.time.Clock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -12,21 +14,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
  * All SQL on the table {@code refund_outbox} in the application's database. A row is a payment registration or a refund request, which
  * background threads (the relay) send to Refund Fence. A row counts as delivered once Refund Fence has stored its request. One further row
- * holds the cursor in Refund Fence's feed of outcomes, so that one instance at a time reads the feed. Times come from the application's
- * clock, and affect only the scheduling of work. Thread-safe.
+ * holds the cursor in Refund Fence's feed of outcomes, so that one instance at a time reads the feed. Times come from the database's
+ * clock, so that an instance with a wrong clock cannot hold rows back from the others. Thread-safe.
  */
 final class Outbox {
 
@@ -36,7 +41,13 @@ final class Outbox {
 
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final int MAX_PROBLEM_LENGTH = 500;
+    private static final int UPGRADE_ATTEMPTS = 5;
+    private static final int ROWS_PER_PAGE = 1_000;
+    private static final Duration LEASE_PER_PAGE = Duration.ofMinutes(1);
     private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
+
+    private static final String MAKE_REFUND_DUE = "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ?,"
+            + " urgent = (urgent OR last_notified_outcome IS NOT NULL) WHERE kind = 'refund' AND name = ?";
 
     // A refund is not sent while its payment has an undelivered registration. That registration may raise the captured
     // amount, or declare that an older system has already paid this very refund. A refused registration blocks the
@@ -55,7 +66,6 @@ final class Outbox {
     private final DataSource database;
     private final JdbcTemplate jdbc;
     private final TransactionTemplate relayTransactions;
-    private final Clock clock;
     private final OpenTransactions transactions;
     private final Dialect dialect;
     private volatile @Nullable TableLocation relayTableLocation;
@@ -92,10 +102,9 @@ final class Outbox {
     /** Counts the rows that are undelivered or whose last attempt failed. {@code problems} has the five oldest rows' error texts. */
     record Backlog(long rows, Duration longestWait, List<String> problems) {}
 
-    Outbox(DataSource database, OpenTransactions transactions, Clock clock) {
+    Outbox(DataSource database, OpenTransactions transactions) {
         this.database = database;
         this.transactions = transactions;
-        this.clock = clock;
         jdbc = new JdbcTemplate(database);
         relayTransactions = new TransactionTemplate(new DataSourceTransactionManager(database));
         // Under REPEATABLE READ, MySQL's default, a claim would take gap locks that block the application's inserts.
@@ -110,32 +119,82 @@ final class Outbox {
      * relay works on.
      */
     void ensureAndLocateTable(boolean mayChange) {
-        ensureColumn("name", dialect.createTableScript, mayChange, "is missing: create");
-        ensureColumn("urgent", "outbox-from-0.1.sql", mayChange, "is that of version 0.1: upgrade");
+        if (!hasColumn("name")) {
+            createTable(scriptToRun(dialect.createTableScript, mayChange, "is missing: create"));
+        }
+        if (!hasColumn("urgent")) {
+            addUrgentColumn(scriptToRun("outbox-from-0.1.sql", mayChange, "is that of version 0.1: upgrade"));
+        }
         // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
         // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
     }
 
-    private void ensureColumn(String column, String scriptName, boolean mayChange, String advice) {
-        if (hasColumn(column)) {
-            return;
-        }
-        var script = new ClassPathResource(scriptName, Outbox.class);
+    private static ClassPathResource scriptToRun(String name, boolean mayChange, String advice) {
+        var script = new ClassPathResource(name, Outbox.class);
         if (!mayChange) {
             throw new IllegalStateException("the table refund_outbox " + advice + " it with " + script.getPath()
                     + " from the starter's jar, or set refund-fence.outbox.create-table=true");
         }
+        return script;
+    }
+
+    private void createTable(ClassPathResource script) {
         try {
             relayTransactions.executeWithoutResult(status -> new ResourceDatabasePopulator(script).execute(database));
         } catch (ScriptException failed) {
             // Another instance may have run the script at the same time.
-            if (!hasColumn(column)) {
+            if (!hasColumn("name")) {
                 throw failed;
             }
-            LOG.warn("{} has failed, which is harmless only if another instance has run it", scriptName, failed);
+            LOG.warn("{} has failed, which is harmless only if another instance has run it", script.getPath(), failed);
         }
+    }
+
+    /**
+     * The statement itself is instant. But it waits for every open transaction that has used the table, and the other instances' writes
+     * queue behind it. So each attempt is cancelled after a second, which lets those writes pass.
+     */
+    private void addUrgentColumn(ClassPathResource script) {
+        var impatient = new JdbcTemplate(database);
+        impatient.setQueryTimeout(1);
+        for (int attempt = 1; !hasColumn("urgent"); attempt++) {
+            try {
+                String alter = script.getContentAsString(StandardCharsets.UTF_8);
+                relayTransactions.executeWithoutResult(status -> impatient.execute(alter));
+            } catch (DataAccessException | TransactionException | IOException failed) {
+                if (attempt == UPGRADE_ATTEMPTS) {
+                    throw new IllegalStateException(
+                            "the table refund_outbox cannot be upgraded; a long transaction may be using it", failed);
+                }
+                LOG.warn("The upgrade of refund_outbox has failed, and is tried again", failed);
+            }
+        }
+    }
+
+    /**
+     * Builds the index that a table of version 0.1 lacks, while the application goes on writing. That can take minutes, and claims are
+     * slower until then. Call it outside any transaction.
+     */
+    void buildIndexIfMissing() {
+        if (!inRelayTransaction(() -> jdbc.queryForList(dialect.findIndexQuery).isEmpty())) {
+            return;
+        }
+        jdbc.execute((StatementCallback<Boolean>) statement -> {
+            Connection connection = statement.getConnection();
+            boolean wasAutoCommit = connection.getAutoCommit();
+            // PostgreSQL builds an index concurrently only outside a transaction.
+            connection.setAutoCommit(true);
+            try {
+                for (String sql : dialect.buildIndexStatements()) {
+                    statement.execute(sql);
+                }
+            } finally {
+                connection.setAutoCommit(wasAutoCommit);
+            }
+            return true;
+        });
     }
 
     private boolean hasColumn(String column) {
@@ -145,6 +204,11 @@ final class Outbox {
         } catch (BadSqlGrammarException missing) {
             return false;
         }
+    }
+
+    /** The database's time, in milliseconds since 1970. */
+    long now() {
+        return Objects.requireNonNull(jdbc.queryForObject(dialect.nowQuery, Long.class));
     }
 
     /** Records which table the relay works on. With a multi-tenant DataSource, call it on a thread that has selected no tenant. */
@@ -187,7 +251,7 @@ final class Outbox {
         if (stored.contains(body)) {
             return body;
         }
-        long now = clock.millis();
+        long now = now();
         if (stored.isEmpty()) {
             jdbc.update(
                     "INSERT INTO refund_outbox (kind, name, payment_id, body, urgent, traceparent, waiting_since, created_at, due_at)"
@@ -263,7 +327,7 @@ final class Outbox {
     }
 
     private @Nullable Claim claimNext(boolean urgent, long dueBy, Duration lease) {
-        long now = clock.millis();
+        long now = now();
         List<Claim> due = inRelayTransaction(() -> {
             List<Claim> rows = jdbc.query(
                     SELECT_NEXT_DUE_ROW,
@@ -294,13 +358,13 @@ final class Outbox {
 
     /**
      * Records in the current transaction that Refund Fence has stored the row's request, and which outcome the {@link RefundListener}s
-     * received last. A refund with an outcome is no longer urgent.
+     * received last. A refund with an outcome is no longer urgent, until that outcome may have changed.
      *
      * @param dueIn how soon to poll the refund's status again; null if nothing is left to do
      * @return false, with nothing written, if the row was claimed again or changed since this claim
      */
     boolean markDelivered(Claim claim, @Nullable String lastNotifiedOutcome, @Nullable Duration dueIn) {
-        long now = clock.millis();
+        long now = now();
         return 1
                 == jdbc.update(
                         "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE, last_notified_outcome = ?, problem = NULL, waiting_since = NULL,"
@@ -319,7 +383,7 @@ final class Outbox {
      * means that the request itself is wrong, so that {@link #addOrReplaceRefused} may replace it.
      */
     void scheduleRetry(Claim claim, String problem, boolean refused, Duration dueIn) {
-        long now = clock.millis();
+        long now = now();
         inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET refused = refused OR ?, problem = ?, waiting_since = COALESCE(waiting_since, ?), due_at = ?"
                         + WHERE_CLAIM_IS_CURRENT,
@@ -332,9 +396,20 @@ final class Outbox {
                 claim.attempt()));
     }
 
+    /** Changes only when the row is due. Returns false, with nothing written, if the row was claimed again or changed since this claim. */
+    boolean postpone(Claim claim, Duration dueIn) {
+        return 1
+                == inRelayTransaction(() -> jdbc.update(
+                        "UPDATE refund_outbox SET due_at = ?" + WHERE_CLAIM_IS_CURRENT,
+                        now() + dueIn.toMillis(),
+                        claim.kind(),
+                        claim.name(),
+                        claim.attempt()));
+    }
+
     /** Marks the payment's registrations as undelivered, so that the relay sends them again. */
     void markRegistrationsUndelivered(String paymentId) {
-        long now = clock.millis();
+        long now = now();
         inRelayTransaction(() -> jdbc.update(
                 "UPDATE refund_outbox SET delivered = FALSE, waiting_since = ?, due_at = ? WHERE kind = 'payment' AND payment_id = ? AND delivered",
                 now,
@@ -342,36 +417,53 @@ final class Outbox {
                 paymentId));
     }
 
-    /** Makes the refund's row due now. A thread that is working on it loses its claim, as it may have read an outdated status. */
+    /**
+     * Makes the refund's row due now. A thread that is working on it loses its claim, as it may have read an outdated status. If the listeners
+     * have had an outcome, the row becomes urgent, so that a late return does not wait behind 10,000 bulk refunds.
+     */
     void makeDue(String key) {
-        inRelayTransaction(() -> jdbc.update(
-                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?",
-                clock.millis(),
-                key));
+        inRelayTransaction(() -> jdbc.update(MAKE_REFUND_DUE, now(), key));
     }
 
     /** As {@link #makeDue}, unless the listeners have received this outcome last. */
     void makeDueUnlessNotified(String key, String outcome) {
-        inRelayTransaction(() -> jdbc.update(
-                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE kind = 'refund' AND name = ?"
-                        + " AND COALESCE(last_notified_outcome, '') <> ?",
-                clock.millis(),
-                key,
-                outcome));
+        inRelayTransaction(() ->
+                jdbc.update(MAKE_REFUND_DUE + " AND COALESCE(last_notified_outcome, '') <> ?", now(), key, outcome));
     }
 
-    /** As {@link #makeDue}, for every delivered refund that is not finished. */
-    void makeWatchedRefundsDue() {
-        long now = clock.millis();
-        inRelayTransaction(() -> jdbc.update(
-                "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ? WHERE due_at > ? AND kind = 'refund' AND delivered",
-                now,
-                now));
+    /**
+     * Makes every delivered refund due that is not finished, and voids its claim. Each page is a transaction of its own, and renews the claim
+     * on the feed. Stops once that claim is lost, because the next reader of the feed gets the same gap.
+     */
+    void makeWatchedRefundsDue(Claim feed) {
+        long now = now();
+        String last = "";
+        while (last != null && postpone(feed, LEASE_PER_PAGE)) {
+            String after = last;
+            List<String> page = inRelayTransaction(() -> {
+                List<String> names = jdbc.queryForList(
+                        "SELECT name FROM refund_outbox WHERE kind = 'refund' AND name > ? ORDER BY name LIMIT "
+                                + ROWS_PER_PAGE,
+                        String.class,
+                        after);
+                if (!names.isEmpty()) {
+                    jdbc.update(
+                            "UPDATE refund_outbox SET attempt = attempt + 1, due_at = ?"
+                                    + " WHERE kind = 'refund' AND name > ? AND name <= ? AND delivered AND due_at > ?",
+                            now,
+                            after,
+                            names.get(names.size() - 1),
+                            now);
+                }
+                return names;
+            });
+            last = page.size() < ROWS_PER_PAGE ? null : page.get(ROWS_PER_PAGE - 1);
+        }
     }
 
     /** Adds the feed's row, due now, unless the table has it. */
     void addFeedIfMissing() {
-        long now = clock.millis();
+        long now = now();
         inRelayTransaction(() -> jdbc.queryForList("SELECT 1 FROM refund_outbox WHERE kind = 'feed'")
                         .isEmpty()
                 ? jdbc.update(
@@ -389,7 +481,7 @@ final class Outbox {
                 "UPDATE refund_outbox SET body = ?, problem = NULL, waiting_since = NULL, due_at = ?"
                         + WHERE_CLAIM_IS_CURRENT,
                 cursor,
-                clock.millis() + dueIn.toMillis(),
+                now() + dueIn.toMillis(),
                 claim.kind(),
                 claim.name(),
                 claim.attempt()));
@@ -411,7 +503,7 @@ final class Outbox {
     void prunePaymentsAndPaidRefunds(Duration retention) {
         inRelayTransaction(() -> jdbc.update(
                 "DELETE FROM refund_outbox WHERE finished_at < ? AND due_at IS NULL AND (kind = 'payment' OR last_notified_outcome LIKE 'SUCCEEDED%')",
-                clock.millis() - retention.toMillis()));
+                now() - retention.toMillis()));
     }
 
     Backlog backlog() {
@@ -420,11 +512,12 @@ final class Outbox {
                 "SELECT kind, CASE kind WHEN 'payment' THEN payment_id ELSE name END, problem" + waiting
                         + " AND problem IS NOT NULL ORDER BY waiting_since LIMIT 5",
                 (row, number) -> row.getString(1) + " " + row.getString(2) + ": " + row.getString(3));
+        long now = now();
         return Objects.requireNonNull(jdbc.queryForObject(
                 "SELECT COUNT(*), MIN(waiting_since)" + waiting,
                 (row, number) -> new Backlog(
                         row.getLong(1),
-                        Duration.ofMillis(row.getLong(1) == 0 ? 0 : clock.millis() - row.getLong(2)),
+                        Duration.ofMillis(row.getLong(1) == 0 ? 0 : Math.max(0, now - row.getLong(2))),
                         problems)));
     }
 

@@ -1,7 +1,6 @@
 package dev.refundfence.spring;
 
 import dev.refundfence.client.TraceParent;
-import java.time.Clock;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -27,15 +26,13 @@ public final class OutboxRelay implements SmartLifecycle {
     private final Outbox outbox;
     private final Delivery delivery;
     private final RefundFenceProperties.OutboxSettings settings;
-    private final Clock clock;
     private final Semaphore wakeUps = new Semaphore(0);
     private volatile @Nullable ExecutorService threads;
 
-    OutboxRelay(Outbox outbox, Delivery delivery, RefundFenceProperties.OutboxSettings settings, Clock clock) {
+    OutboxRelay(Outbox outbox, Delivery delivery, RefundFenceProperties.OutboxSettings settings) {
         this.outbox = outbox;
         this.delivery = delivery;
         this.settings = settings;
-        this.clock = clock;
     }
 
     /**
@@ -77,7 +74,7 @@ public final class OutboxRelay implements SmartLifecycle {
     private void processRowsUntilStopped(ExecutorService pool) {
         try {
             while (!pool.isShutdown()) {
-                if (!runLoggingFailures(() -> processNextDueRow(clock.millis()))) {
+                if (!runLoggingFailures(() -> processNextDueRow(outbox.now()))) {
                     var unused = wakeUps.tryAcquire(IDLE_POLL_MILLIS, TimeUnit.MILLISECONDS);
                 }
             }
@@ -95,6 +92,9 @@ public final class OutboxRelay implements SmartLifecycle {
                     outbox.locateRelayTable();
                     outbox.addFeedIfMissing();
                     outbox.prunePaymentsAndPaidRefunds(settings.retention());
+                    if (settings.createTable()) {
+                        outbox.buildIndexIfMissing();
+                    }
                     return true;
                 });
                 TimeUnit.SECONDS.sleep(HOUSEKEEPING_INTERVAL_SECONDS);

@@ -9,7 +9,6 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.time.Clock;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +90,7 @@ public final class RefundFenceAutoConfiguration {
                 transactions.observe(observable);
             }
         }
-        Outbox outbox = new Outbox(database, transactions, Clock.systemUTC());
+        Outbox outbox = new Outbox(database, transactions);
         outbox.ensureAndLocateTable(settings.outbox().createTable());
         return outbox;
     }
@@ -115,7 +114,7 @@ public final class RefundFenceAutoConfiguration {
 
     @Bean
     OutboxRelay refundFenceRelay(Outbox outbox, Delivery delivery, RefundFenceProperties settings) {
-        return new OutboxRelay(outbox, delivery, settings.outbox(), Clock.systemUTC());
+        return new OutboxRelay(outbox, delivery, settings.outbox());
     }
 
     @Bean

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,7 +27,7 @@ class OutboxOnMysqlTest extends OutboxSuite {
         List<String> login = database();
         try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
             var jdbc = new JdbcTemplate(connection);
-            var outbox = new Outbox(connection, new OpenTransactions(connection), Clock.systemUTC());
+            var outbox = new Outbox(connection, new OpenTransactions(connection));
             outbox.ensureAndLocateTable(true);
             jdbc.update("INSERT INTO refund_outbox (kind, name, payment_id, body, created_at, due_at) VALUES "
                     + IntStream.range(0, 2_000)
@@ -38,10 +37,31 @@ class OutboxOnMysqlTest extends OutboxSuite {
                             .collect(Collectors.joining(", ")));
             long before = rowsRead(jdbc);
 
-            assertThat(outbox.claim(System.currentTimeMillis(), Duration.ofMinutes(1)))
-                    .isNotNull();
+            assertThat(outbox.claim(outbox.now(), Duration.ofMinutes(1))).isNotNull();
 
             assertThat(rowsRead(jdbc) - before).isLessThan(1_000);
+        }
+    }
+
+    /** This session's clock stands in 2001, so the instance's clock is decades ahead. */
+    @Test
+    void an_instance_with_a_fast_clock_neither_takes_a_row_early_nor_postpones_it() {
+        List<String> login = database();
+        try (var connection = new SingleConnectionDataSource(login.get(0), login.get(1), login.get(2), true)) {
+            var jdbc = new JdbcTemplate(connection);
+            var outbox = new Outbox(connection, new OpenTransactions(connection));
+            outbox.ensureAndLocateTable(true);
+            jdbc.execute("SET timestamp = 1000000000");
+            outbox.addFeedIfMissing();
+
+            outbox.scheduleRetry(
+                    outbox.claim(outbox.now(), Duration.ofMinutes(1)), "refused", false, Duration.ofSeconds(5));
+
+            jdbc.execute("SET timestamp = 1000000004");
+            assertThat(outbox.claim(outbox.now(), Duration.ZERO)).isNull();
+            assertThat(outbox.backlog().longestWait()).hasSeconds(4);
+            jdbc.execute("SET timestamp = 1000000005");
+            assertThat(outbox.claim(outbox.now(), Duration.ZERO)).isNotNull();
         }
     }
 

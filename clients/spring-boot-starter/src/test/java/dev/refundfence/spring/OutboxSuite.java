@@ -2,6 +2,7 @@ package dev.refundfence.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.standardwebhooks.Webhook;
 import dev.refundfence.client.NewPayment;
@@ -20,10 +21,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Clock;
+import java.sql.DatabaseMetaData;
+import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -32,6 +35,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,7 +50,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -373,9 +380,7 @@ abstract class OutboxSuite {
         request("paid", 10);
         relay.drain();
         request("waiting", 10);
-        boolean isMysql = database.get(0).startsWith("jdbc:mysql");
-        jdbc.execute("DROP INDEX refund_outbox_next" + (isMysql ? " ON refund_outbox" : ""));
-        jdbc.execute("ALTER TABLE refund_outbox DROP COLUMN urgent");
+        downgradeTable();
         Outbox outbox = shop.getBean(Outbox.class);
 
         assertThatThrownBy(() -> outbox.ensureAndLocateTable(false)).hasMessageContaining("outbox-from-0.1.sql");
@@ -384,6 +389,60 @@ abstract class OutboxSuite {
         startFeed();
 
         assertThat(heard()).containsExactlyInAnyOrder("paid SUCCEEDED", "waiting SUCCEEDED", "paid RETURNED");
+        assertThat(indexes()).as("the start does not wait for it").doesNotContain("refund_outbox_next");
+        outbox.buildIndexIfMissing();
+        outbox.buildIndexIfMissing();
+        assertThat(indexes()).contains("refund_outbox_next");
+    }
+
+    @Test
+    void the_time_does_not_depend_on_the_sessions_time_zone() {
+        commit(() -> {
+            jdbc.execute(isMysql() ? "SET time_zone = '+05:00'" : "SET TIME ZONE '+05:00'");
+
+            assertThat(shop.getBean(Outbox.class).now())
+                    .isCloseTo(
+                            System.currentTimeMillis(),
+                            within(Duration.ofHours(1).toMillis()));
+        });
+    }
+
+    @Test
+    void a_late_return_overtakes_bulk_refunds_even_if_its_first_read_gets_no_answer() {
+        startFeed();
+        request("one", 30);
+        processDueRows();
+        service.returnRefund("one");
+        commit(() -> refunds.request(new NewRefund("bulk", "pay", euros(10)).asBulk()));
+        pass(Duration.ofMinutes(1));
+        Outbox outbox = shop.getBean(Outbox.class);
+        Delivery delivery = shop.getBean(Delivery.class);
+        delivery.processRow(outbox.claim(outbox.now(), Duration.ZERO));
+        Outbox.Claim afterFeed = outbox.claim(outbox.now(), Duration.ZERO);
+        assertThat(afterFeed.name()).isEqualTo("one");
+        service.loseNextReply();
+        delivery.processRow(afterFeed);
+        pass(Duration.ofMinutes(1));
+        jdbc.update("DELETE FROM refund_outbox WHERE kind = 'feed'");
+
+        processDueRows();
+
+        assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "bulk SUCCEEDED");
+    }
+
+    @Test
+    void a_gap_reaches_the_watched_refunds_of_every_page() {
+        jdbc.update("INSERT INTO refund_outbox (kind, name, payment_id, body, delivered, created_at, due_at) VALUES "
+                + IntStream.range(0, 1_001)
+                        .mapToObj(i -> "('refund', 'r%d', 'pay', '', TRUE, 0, %d)".formatted(i, Long.MAX_VALUE))
+                        .collect(Collectors.joining(", ")));
+        Outbox outbox = shop.getBean(Outbox.class);
+        outbox.addFeedIfMissing();
+
+        shop.getBean(Delivery.class).processRow(outbox.claim(outbox.now(), Duration.ZERO));
+
+        assertThat(jdbc.queryForList("SELECT name FROM refund_outbox WHERE due_at = ?", Long.MAX_VALUE))
+                .isEmpty();
     }
 
     @Test
@@ -677,8 +736,7 @@ abstract class OutboxSuite {
         var background = new OutboxRelay(
                 shop.getBean(Outbox.class),
                 shop.getBean(Delivery.class),
-                new RefundFenceProperties.OutboxSettings(1, Duration.ZERO, Duration.ZERO, Duration.ofDays(365), false),
-                Clock.systemUTC());
+                new RefundFenceProperties.OutboxSettings(1, Duration.ZERO, Duration.ZERO, Duration.ofDays(365), false));
         background.start();
         while (rows().size() > 1) {
             TimeUnit.MILLISECONDS.sleep(10);
@@ -731,6 +789,29 @@ abstract class OutboxSuite {
         }
     }
 
+    /** Makes the table that of version 0.1. */
+    void downgradeTable() {
+        jdbc.execute("DROP INDEX refund_outbox_next" + (isMysql() ? " ON refund_outbox" : ""));
+        jdbc.execute("ALTER TABLE refund_outbox DROP COLUMN urgent");
+    }
+
+    private boolean isMysql() {
+        return database.get(0).startsWith("jdbc:mysql");
+    }
+
+    private List<String> indexes() {
+        return jdbc.execute((ConnectionCallback<List<String>>) connection -> {
+            DatabaseMetaData meta = connection.getMetaData();
+            String table = meta.storesUpperCaseIdentifiers() ? "REFUND_OUTBOX" : "refund_outbox";
+            try (ResultSet rows =
+                    meta.getIndexInfo(connection.getCatalog(), connection.getSchema(), table, false, true)) {
+                return new RowMapperResultSetExtractor<>(
+                                (row, number) -> row.getString("INDEX_NAME").toLowerCase(Locale.ROOT))
+                        .extractData(rows);
+            }
+        });
+    }
+
     private void finishAYearAgo() {
         age("created_at", Duration.ofDays(500));
         relay.drain();
@@ -747,7 +828,9 @@ abstract class OutboxSuite {
         for (Duration left = time; !left.isZero(); ) {
             processDueRows();
             Long next = jdbc.queryForObject("SELECT MIN(due_at) FROM refund_outbox", Long.class);
-            long untilNext = next == null ? Long.MAX_VALUE : Math.max(0, next - System.currentTimeMillis());
+            long untilNext = next == null
+                    ? Long.MAX_VALUE
+                    : Math.max(0, next - shop.getBean(Outbox.class).now());
             Duration step = Duration.ofMillis(Math.min(untilNext, left.toMillis()));
             pass(step);
             left = left.minus(step);
@@ -757,7 +840,7 @@ abstract class OutboxSuite {
     /** Unlike {@code drain()}, takes only the rows that are due, and in the relay's order. */
     private void processDueRows() {
         Outbox outbox = shop.getBean(Outbox.class);
-        Stream.generate(() -> outbox.claim(System.currentTimeMillis(), Duration.ofMinutes(5)))
+        Stream.generate(() -> outbox.claim(outbox.now(), Duration.ofMinutes(5)))
                 .takeWhile(Objects::nonNull)
                 .forEach(shop.getBean(Delivery.class)::processRow);
     }
