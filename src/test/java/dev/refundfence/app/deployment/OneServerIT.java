@@ -74,6 +74,7 @@ class OneServerIT {
         start("caddy", "exec caddy run --config etc/caddy/Caddyfile");
         ChildProcess application = startApplication();
 
+        runUnit("refund-fence-watchdog");
         await(curl(OFFICE, "/desk"));
         refund("dumped", 1_500);
         awaitState("dumped", "succeeded");
@@ -197,6 +198,9 @@ class OneServerIT {
 
     /** Steps 2 to 4 of the page's restore. */
     private void restoreOn(MysqlNode server) throws IOException, InterruptedException {
+        shell.run(relocate(Guide.block("one-server", "restic snapshots")));
+        shell.run(
+                "mkdir -p var/lib/refund-fence-backup; echo 'not this one' >var/lib/refund-fence-backup/refunds-9999.sql");
         shell.run(relocate(Guide.block("one-server", "restic restore")));
         startMysql(server);
         shell.run("cd var/lib/refund-fence-backup; cp ~/admin.cnf .\n"
