@@ -59,6 +59,8 @@ springdoc:
   writer-with-default-pretty-printer: true
 
 management:
+  # It would tell the exact version to anybody who reaches that port.
+  info.build.enabled: false
   observations.enable:
     # Else every request is timed again in each security filter.
     spring.security: false

@@ -168,6 +168,8 @@ class RefundsController {
                         : null;
         if (nonce != null && withNonce == null) {
             nonce.recordOrRefuse();
+        } else if (nonce != null) {
+            nonce.markRecorded();
         }
         ValidRefundRequest request = switch (parsed) {
             case RefundRequestValidator.Parsed fine -> fine.request();

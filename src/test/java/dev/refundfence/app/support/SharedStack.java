@@ -162,6 +162,8 @@ public final class SharedStack {
                 operator.name(),
                 prefix + "_PASSWORD",
                 "{noop}" + operator.secret(),
+                prefix + "_PERSON",
+                operator.name(),
                 prefix + "_ROLES",
                 roles);
     }

@@ -2,7 +2,7 @@ package dev.refundfence.http;
 
 /**
  * The nonce of a request with a valid signature, not yet recorded as used. A controller that takes it as the request attribute
- * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, or by calling {@link #recordOrRefuse}
+ * {@link #ATTRIBUTE} must record it: either in the controller's own transaction, to save a commit, and then call {@link #markRecorded}, or by calling {@link #recordOrRefuse}
  * before it writes or answers. For every other controller, {@link SignedRequestFilter} records it. Not thread-safe.
  */
 public final class RequestNonce {
@@ -43,6 +43,11 @@ public final class RequestNonce {
                     RequestProblem.REPLAYED_REQUEST,
                     "this signature was used before; to send the request again, sign it again with a new nonce");
         }
+    }
+
+    /** Notes that the controller's own transaction has recorded the nonce, so that a later refusal is not taken for a replay. */
+    public void markRecorded() {
+        wasChecked = true;
     }
 
     boolean wasChecked() {

@@ -49,7 +49,9 @@ public final class SignedRequestFilter extends OncePerRequestFilter {
         chain.doFilter(authenticated, response);
     }
 
-    private HttpServletRequest authenticate(HttpServletRequest request) throws ServletException {
+    private HttpServletRequest authenticate(HttpServletRequest request) throws ServletException, IOException {
+        // From now on Tomcat parses no form body, whose fields would pass for signed parameters.
+        request.getInputStream();
         HandlerMethod handler = handlers.find(request);
         if (handler == null) {
             throw new NoHandlerFoundException(request.getMethod(), request.getRequestURI(), new HttpHeaders());

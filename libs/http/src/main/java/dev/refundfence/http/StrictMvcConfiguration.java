@@ -3,6 +3,8 @@ package dev.refundfence.http;
 import dev.refundfence.core.LowerCaseEnum;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -10,6 +12,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.core.convert.converter.ConverterFactory;
+import org.springframework.format.Formatter;
 import org.springframework.format.FormatterRegistry;
 import org.springframework.http.converter.HttpMessageConverters;
 import org.springframework.http.converter.HttpMessageNotReadableException;
@@ -38,6 +41,10 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
     @Override
     public void addFormatters(FormatterRegistry registry) {
         registry.addConverterFactory(new EnumWords());
+        // Spring's own conversion would read "1 2" as 12 and "0x10" as 16. A formatter is not asked about an empty
+        // text.
+        registry.addFormatterForFieldType(Long.class, new Decimal<>(Long::valueOf));
+        registry.addFormatterForFieldType(Integer.class, new Decimal<>(Integer::valueOf));
     }
 
     @Override
@@ -87,10 +94,24 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
         }
     }
 
+    private record Decimal<T extends Number>(Function<String, T> parser) implements Formatter<T> {
+
+        @Override
+        public T parse(String text, Locale locale) {
+            return parser.apply(text);
+        }
+
+        @Override
+        public String print(T number, Locale locale) {
+            return number.toString();
+        }
+    }
+
     /** Reads {@code manual_review} as {@code MANUAL_REVIEW}. An empty text is null, as for every enum in Spring. */
     private static final class EnumWords implements ConverterFactory<String, LowerCaseEnum> {
 
         @Override
+        @SuppressWarnings("NullAway") // It does not see that the converter's result is declared nullable.
         public <T extends LowerCaseEnum> Converter<String, @Nullable T> getConverter(Class<T> type) {
             return word -> word.isEmpty()
                     ? null

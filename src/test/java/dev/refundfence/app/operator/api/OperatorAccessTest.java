@@ -112,6 +112,16 @@ class OperatorAccessTest {
     }
 
     @Test
+    void number_is_read_only_as_plain_digits() {
+        assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=0x10").status())
+                .isEqualTo(400);
+        assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=1%202").status())
+                .isEqualTo(400);
+        assertThat(fixture.as("rita").get("/operator/v1/reviews?limit=12").status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void change_without_json_is_refused_before_it_reaches_a_controller() {
         assertThat(send("POST", "/operator/v1/batches/1/resume", "Content-Type", "text/plain"))
                 .isEqualTo("415 media_type_unsupported");
