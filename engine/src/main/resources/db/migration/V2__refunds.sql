@@ -144,6 +144,12 @@ CREATE TABLE database_seal (
     -- Both are null unless the database is sealed.
     sealed_at     DATETIME(6) NULL,
     sealed_server VARCHAR(64) NULL,
+    -- A digest of each table's highest key at the seal. A dump whose loading broke off has other keys.
+    keys_digest   CHAR(36)    NULL,
+    -- Random, and written when unsealing begins. Temporal gives the token to this value, which a reloaded backup lacks.
+    opener        CHAR(36)    NULL,
+    -- The end of the latest seal; null if there was none.
+    unsealed_at   DATETIME(6) NULL,
     CONSTRAINT pk_database_seal PRIMARY KEY (id),
     CONSTRAINT ck_database_seal_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -153,6 +159,10 @@ CREATE TABLE database_seal (
 ALTER TABLE database_identity ADD COLUMN server_changed_at DATETIME(6) NULL;
 -- The server on which the process last looked for its commits.
 ALTER TABLE heartbeats ADD COLUMN server VARCHAR(64) NULL;
+-- When another process marked this one as gone for its silence. Null if it runs, or has stopped in order.
+ALTER TABLE heartbeats ADD COLUMN written_off_at DATETIME(6) NULL;
+-- How often the tables have changed their server without a loss. Temporal has the count too, which stops an old primary.
+ALTER TABLE database_identity ADD COLUMN moves BIGINT NOT NULL DEFAULT 0;
 
 -- When the gap of closed_epoch was closed. Null if version 0.1.0 closed it, whose operators vouched for no repeated requests.
 ALTER TABLE closed_webhook_gaps ADD COLUMN closed_at DATETIME(6) NULL;

@@ -1,6 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.engine.batch.WaitingFiles;
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
@@ -56,6 +57,8 @@ final class Sweep {
             }
             personalContent.eraseNextExpired();
             waitingFiles.deleteExpired();
+        } catch (DatabaseSealedException e) {
+            LOG.debug("this sweep pass waits: {}", e.getMessage());
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }

@@ -147,7 +147,7 @@ public final class ProviderService {
                     throw StrictJson.invalid(
                             "new_database: the database is adopted already, or no loss was noticed; resume"
                                     + " without it, or see docs/explanation/failover.md, What cannot be noticed");
-                case OTHER_TABLES, REPLACED, ORIGINAL_IN_USE ->
+                case OTHER_TABLES, REPLACED, ORIGINAL_IN_USE, SEAL_MISSING ->
                     throw new ProblemException(
                             OperatorProblem.DATABASE_CHANGED, "another database is in use: stop its instances first");
             }

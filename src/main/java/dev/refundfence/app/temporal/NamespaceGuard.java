@@ -163,8 +163,12 @@ final class NamespaceGuard implements AutoCloseable {
                         + "\nOnly if it replaces the other for good: stop the other's instances, then run"
                         + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
                         + TemporalBindingStore.WORKFLOW_ID;
+            case SEAL_MISSING ->
+                "The other is sealed for a planned move, and this copy lacks the seal. Complete the copy, or point"
+                        + " REFUNDS_DB_URL at the other and call the move off."
+                        + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
             case REPLACED ->
-                "This is an old primary: an operator has adopted the other after a failover. Point REFUNDS_DB_URL at that one."
+                "This is an old primary: an operator has accepted the other after a failover or a move. Point REFUNDS_DB_URL at that one."
                         + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"
                         + " folder; on MariaDB, change server_id), and adopt it.";
             case ORIGINAL_IN_USE ->

@@ -1,5 +1,6 @@
 package dev.refundfence.app.temporal;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.google.protobuf.ByteString;
 import dev.refundfence.engine.failover.NamespaceBinding;
 import io.grpc.Status;
@@ -34,13 +35,15 @@ import org.jspecify.annotations.Nullable;
  * <p>A write is two calls: terminate the run that was read, then start a run with the new record. Of concurrent writers only one succeeds,
  * and a terminated run can still be read. But writer A may stall after terminating, and start its run just after a much later writer B has
  * terminated another. A's stale record must not undo an "adoption": an operator's acceptance of a restored or failed-over database, which
- * raises the record's epoch. So each adoption is also kept in a second workflow, which the periodic writes never touch.
+ * raises the record's epoch. Nor may it undo a move. So each of those is also kept in a second workflow, which the periodic writes never touch.
  */
 final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     static final String WORKFLOW_ID = "refund-fence-database";
 
     private static final String MEMO_KEY = "owner";
+    private static final String SEAL_KEY = "seal";
+    private static final String MOVES_KEY = "moves";
     private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
 
     // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
@@ -57,6 +60,11 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     private final String id;
     private final String adoptionWorkflowId;
     private final Duration timeout;
+
+    /** Version 0.1.0 refuses any further property here, and an operator may go back to it. So newer ones have memo keys of their own. */
+    @JsonIgnoreProperties(ignoreUnknown = true)
+    record StoredOwner(
+            String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {}
 
     private record BindingRun(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
 
@@ -78,7 +86,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         BindingRun adoption = findRun(adoptionWorkflowId);
         if (adoption != null
                 && adoption.owner.tables().equals(run.owner.tables())
-                && adoption.owner.epoch() > run.owner.epoch()) {
+                && adoption.owner.isLaterThan(run.owner.epoch(), run.owner.moves())) {
             return new NamespaceBinding.VersionedBinding(adoption.owner, run);
         }
         return new NamespaceBinding.VersionedBinding(run.owner, run);
@@ -86,8 +94,9 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
 
     @Override
     public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
+        NamespaceBinding before = read.owner();
         boolean isAdoption =
-                owner.epoch() > (read.owner() == null ? 0 : read.owner().epoch());
+                before == null ? owner.isLaterThan(0, 0) : owner.isLaterThan(before.epoch(), before.moves());
         return tryReplaceBindingRun(id, (BindingRun) read.version(), owner)
                 && (!isAdoption || tryReplaceBindingRun(adoptionWorkflowId, findRun(adoptionWorkflowId), owner))
                 && owner.equals(read().owner());
@@ -131,8 +140,7 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                 .setWorkflowId(workflowId)
                 .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
                 .setTaskQueue(TaskQueue.newBuilder().setName(WORKFLOW_ID))
-                .setMemo(Memo.newBuilder()
-                        .putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow()))
+                .setMemo(toMemo(owner))
                 .setRequestId(UUID.randomUUID().toString());
         try {
             var unused = stubWithTimeout()
@@ -157,11 +165,10 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
                             .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId))
                             .build())
                     .getWorkflowExecutionInfo();
-            Payload memo = run.getMemo().getFieldsOrDefault(MEMO_KEY, Payload.getDefaultInstance());
             return new BindingRun(
                     run.getExecution(),
                     run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING,
-                    JSON.fromPayload(memo, NamespaceBinding.class, NamespaceBinding.class));
+                    fromMemo(run.getMemo()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
                 return null;
@@ -171,6 +178,42 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
             throw new NamespaceBinding.UnavailableException(
                     "workflow " + workflowId + " was not started by this application: delete it", e);
         }
+    }
+
+    static Memo toMemo(NamespaceBinding owner) {
+        var stored = new StoredOwner(
+                owner.tables(),
+                owner.server(),
+                owner.epoch(),
+                owner.instance(),
+                owner.beat(),
+                owner.transfers(),
+                owner.challenged());
+        Memo.Builder memo = Memo.newBuilder()
+                .putFields(MEMO_KEY, JSON.toPayload(stored).orElseThrow())
+                .putFields(MOVES_KEY, JSON.toPayload(owner.moves()).orElseThrow());
+        if (owner.seal() != null) {
+            memo.putFields(SEAL_KEY, JSON.toPayload(owner.seal()).orElseThrow());
+        }
+        return memo.build();
+    }
+
+    static NamespaceBinding fromMemo(Memo memo) {
+        StoredOwner stored = decode(memo, MEMO_KEY, StoredOwner.class);
+        return new NamespaceBinding(
+                stored.tables(),
+                stored.server(),
+                stored.epoch(),
+                stored.instance(),
+                stored.beat(),
+                stored.transfers(),
+                stored.challenged(),
+                memo.containsFields(SEAL_KEY) ? decode(memo, SEAL_KEY, String.class) : null,
+                memo.containsFields(MOVES_KEY) ? decode(memo, MOVES_KEY, Long.class) : 0);
+    }
+
+    private static <T> T decode(Memo memo, String key, Class<T> type) {
+        return JSON.fromPayload(memo.getFieldsOrDefault(key, Payload.getDefaultInstance()), type, type);
     }
 
     private WorkflowServiceBlockingStub stubWithTimeout() {

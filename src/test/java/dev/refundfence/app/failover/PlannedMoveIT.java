@@ -169,9 +169,10 @@ class PlannedMoveIT {
     @Order(3)
     void unannounced_switch_to_a_server_with_every_commit_needs_one_command_and_no_review() throws Exception {
         queueAtPausedStripe();
-        // The new server would wait in vain for the instance that the last test has stopped under the seal.
+        // The instance that the last test has stopped under the seal is written off, and would count as frozen for an
+        // hour.
         scene.await("one instance", () -> count("heartbeats WHERE NOT gone AND at > '2000-01-01'") == 1);
-        green.executeSql("SHUTDOWN");
+        green.executeSql("UPDATE refunds.heartbeats SET written_off_at = written_off_at - INTERVAL 1 HOUR", "SHUTDOWN");
         scene.await("the end of the server", () -> !green.isRunning());
         green.resetServerUuid();
         green.start();

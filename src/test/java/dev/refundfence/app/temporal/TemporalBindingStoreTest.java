@@ -2,8 +2,11 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.services.TemporalServer;
+import io.temporal.api.common.v1.Memo;
+import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -20,9 +23,9 @@ import org.junit.jupiter.api.Test;
 /** The record of a namespace's database, on a Temporal server without any worker. */
 @Tag("service")
 class TemporalBindingStoreTest {
-    private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, null);
+    private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, null, 0);
     private static final NamespaceBinding ADOPTED =
-            new NamespaceBinding("tables", "b", 1, "adopter", 1, 2, false, null);
+            new NamespaceBinding("tables", "b", 1, "adopter", 1, 2, false, null, 0);
 
     @AutoClose("shutdownNow")
     private final WorkflowServiceStubs stubs =
@@ -45,7 +48,7 @@ class TemporalBindingStoreTest {
             var writes = LongStream.range(10L * round, 10L * round + 4)
                     .mapToObj(beat -> CompletableFuture.supplyAsync(
                             () -> registry.replace(
-                                    read, new NamespaceBinding("tables", "a", 0, "one", beat, 0, false, null)),
+                                    read, new NamespaceBinding("tables", "a", 0, "one", beat, 0, false, null, 0)),
                             Thread::startVirtualThread))
                     .toList();
 
@@ -76,6 +79,38 @@ class TemporalBindingStoreTest {
         assertThat(registry.replace(terminated, OLD)).isFalse();
 
         assertThat(registry.read().owner()).isEqualTo(ADOPTED);
+    }
+
+    @Test
+    void instance_that_stalled_in_the_middle_of_its_write_cannot_undo_a_move() {
+        var moved = new NamespaceBinding("tables", "b", 0, "mover", 1, 0, false, "token", 1);
+        registry.replace(registry.read(), OLD);
+        workflow().terminate("the first half of the stalled write");
+        NamespaceBinding.VersionedBinding terminated = registry.read();
+        assertThat(registry.replace(terminated, moved)).isTrue();
+        workflow().terminate("the first half of a later write");
+
+        assertThat(registry.replace(terminated, OLD)).isFalse();
+
+        assertThat(registry.read().owner()).isEqualTo(moved);
+    }
+
+    @Test
+    void record_has_only_the_properties_that_the_first_release_reads_and_unknown_ones_are_ignored() {
+        String json = """
+                {"tables":"tables","server":"a","epoch":0,"instance":"stalled","beat":1,"transfers":0,"challenged":false}""";
+        Payload written = TemporalBindingStore.toMemo(
+                        new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, "token", 2))
+                .getFieldsOrThrow("owner");
+        assertThat(written.getData().toStringUtf8()).isEqualTo(json);
+
+        Payload newer = written.toBuilder()
+                .setData(ByteString.copyFromUtf8(json.replace("}", ",\"newer\":1}")))
+                .build();
+
+        assertThat(TemporalBindingStore.fromMemo(
+                        Memo.newBuilder().putFields("owner", newer).build()))
+                .isEqualTo(OLD);
     }
 
     @Test

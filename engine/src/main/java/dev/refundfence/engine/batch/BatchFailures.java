@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.DATABASE_SEAL;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -99,10 +100,11 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     /** Whether the trial's refunds may yet pause the batch. Five successes end that doubt, so Stripe's final answers cost no wait. */
     boolean isTrialUndecided(Instant now) {
         List<RefundJobsRecord> trial = readTrialRefunds();
+        Instant unsealedAt = readUnsealedAt();
         long undecided = TRIAL_LINES
                 - trial.size()
                 + trial.stream()
-                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now))
+                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now, unsealedAt))
                         .count();
         int commonest = countByCause().stream().mapToInt(Failures::total).max().orElse(0);
         return commonest + undecided >= FEWEST_FAILURES;
@@ -110,7 +112,16 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     /** Whether the trial, at that time, waited for the provider's final answer about any of its refunds. */
     boolean awaitsAnswers(Instant at) {
-        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at));
+        Instant unsealedAt = readUnsealedAt();
+        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at, unsealedAt));
+    }
+
+    // A sealed database refuses the provider's answers, so the wait for them begins again after a seal.
+    private Instant readUnsealedAt() {
+        return sql.select(DATABASE_SEAL.UNSEALED_AT)
+                .from(DATABASE_SEAL)
+                .fetchOptional(DATABASE_SEAL.UNSEALED_AT)
+                .orElse(Instant.EPOCH);
     }
 
     /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
@@ -131,10 +142,11 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         };
     }
 
-    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now) {
+    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now, Instant unsealedAt) {
         boolean isUnderWay = refund.getState() == RefundState.RUNNING
                 || (refund.getState() == RefundState.READY && !(refund.getWaitsFor() instanceof WaitsFor.Held));
-        Instant since = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
+        Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
+        Instant since = sentAt.isAfter(unsealedAt) ? sentAt : unsealedAt;
         return isUnderWay && now.isBefore(since.plus(LONGEST_WAIT_FOR_ANSWER));
     }
 }

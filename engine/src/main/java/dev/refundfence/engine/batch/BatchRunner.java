@@ -5,6 +5,7 @@ import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.LockedRefund;
@@ -130,6 +131,8 @@ public final class BatchRunner {
                     moved = true;
                     takeLease(batch);
                 }
+            } catch (DatabaseSealedException e) {
+                LOG.debug("batch {} waits: {}", batch.getId(), e.getMessage());
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
                 LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);

@@ -63,6 +63,14 @@ public final class Schema {
 
     private static void requireStoppedInstances(DatabaseLogin login) {
         try (CloseableDSLContext sql = DSL.using(login.url(), login.user(), login.password())) {
+            // Instances leave no heartbeat under a seal. Version 1 of the schema has no seal.
+            if (sql.fetch("SHOW TABLES LIKE 'database_seal'").isNotEmpty()
+                    && sql.fetch("SELECT 1 FROM database_seal WHERE sealed_at IS NOT NULL")
+                            .isNotEmpty()) {
+                throw new IllegalStateException(
+                        "the database is sealed, which hides running instances; nothing was changed: unseal it with the"
+                                + " old version, stop all instances, and migrate again");
+            }
             if (sql.fetch("SELECT 1 FROM heartbeats WHERE NOT gone AND at > UTC_TIMESTAMP() - INTERVAL 30 SECOND")
                     .isNotEmpty()) {
                 throw new IllegalStateException(

@@ -45,6 +45,9 @@ final class DatabaseIdentityRow {
 
     private static final Condition HAS_NOT_ENDED = HEARTBEATS.GONE.isFalse().and(HEARTBEATS.AT.gt(Instant.EPOCH));
 
+    /** For this long, an instance that was written off for its silence may only be frozen, and may wake up and acknowledge a webhook. */
+    private static final Duration LONGEST_FREEZE = Duration.ofHours(1);
+
     final DatabaseIdentityRecord row;
     final String server;
 
@@ -127,7 +130,8 @@ final class DatabaseIdentityRow {
                 heartbeat.beat(),
                 transfers,
                 false,
-                seal.token());
+                seal.token(),
+                row.getMoves());
     }
 
     static int countBankTransfers(DSLContext sql) {
@@ -154,9 +158,14 @@ final class DatabaseIdentityRow {
 
     /** Whether this is an old primary, and Temporal's record, {@code owner}, names another server that operators accepted in its place. */
     boolean isReplacedBy(NamespaceBinding owner) {
-        return owner.epoch() > row.getEpoch()
+        return owner.isLaterThan(row.getEpoch(), row.getMoves())
                 && isOnRecordedServer()
                 && !owner.server().equals(server);
+    }
+
+    /** Whether this is a copy of the database that Temporal's record names, on another server and not marked as restored. */
+    boolean isCopyOf(NamespaceBinding owner) {
+        return !isOnRecordedServer() && row.getServer().equals(owner.server());
     }
 
     /**
@@ -212,14 +221,12 @@ final class DatabaseIdentityRow {
 
     /** Whether each instance besides {@code self} has ended, or has looked for its commits on this server within the last lease. */
     boolean haveAllInstancesCheckedThisServer(String self, Duration lease) {
+        Instant now = DatabaseClock.read(sql);
         return !sql.fetchExists(
                 HEARTBEATS,
-                HAS_NOT_ENDED,
+                HAS_NOT_ENDED.or(HEARTBEATS.WRITTEN_OFF_AT.gt(now.minus(LONGEST_FREEZE))),
                 HEARTBEATS.INSTANCE.ne(self),
-                HEARTBEATS
-                        .SERVER
-                        .isDistinctFrom(server)
-                        .or(HEARTBEATS.AT.lt(DatabaseClock.read(sql).minus(lease))));
+                HEARTBEATS.SERVER.isDistinctFrom(server).or(HEARTBEATS.AT.lt(now.minus(lease))));
     }
 
     /** Whether the server changed more than a lease ago, and an instance that may know of a lost commit has not checked it. */
@@ -329,7 +336,8 @@ final class DatabaseIdentityRow {
                 "INSERT INTO heartbeats (instance, beat, at, checked_at, server)"
                         + " VALUES (?, ?, UTC_TIMESTAMP(6), IF(?, UTC_TIMESTAMP(6), NULL), ?)"
                         + " ON DUPLICATE KEY UPDATE beat = GREATEST(beat, ?), at = UTC_TIMESTAMP(6),"
-                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE, server = ?",
+                        + " checked_at = IF(?, UTC_TIMESTAMP(6), checked_at), gone = FALSE, written_off_at = NULL,"
+                        + " server = ?",
                 heartbeat.instance(),
                 heartbeat.beat(),
                 temporalWorks,
@@ -354,6 +362,7 @@ final class DatabaseIdentityRow {
     void markInstanceGone(String instance) {
         sql.update(HEARTBEATS)
                 .set(HEARTBEATS.GONE, true)
+                .setNull(HEARTBEATS.WRITTEN_OFF_AT)
                 .where(HEARTBEATS.INSTANCE.eq(instance))
                 .execute();
     }

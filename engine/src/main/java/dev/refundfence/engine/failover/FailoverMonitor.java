@@ -109,6 +109,8 @@ public final class FailoverMonitor {
         SEALED,
         /** The database is sealed, but Temporal does not hold its token: this is the old server after a move, or a backup. */
         SEAL_USED,
+        /** This process is starting on a copy that lacks the seal of a move that is under way. It must stop. */
+        SEAL_MISSING,
         /**
          * The server has changed without a seal, and no instance misses a commit so far. Nothing is sent until an operator adopts the
          * database, which leaves no refund in doubt once all instances have checked it.
@@ -132,7 +134,10 @@ public final class FailoverMonitor {
 
         /** Whether this process may go on using the database. */
         public boolean isUsable() {
-            return state != State.OTHER_TABLES && state != State.REPLACED && state != State.ORIGINAL_IN_USE;
+            return state != State.OTHER_TABLES
+                    && state != State.REPLACED
+                    && state != State.ORIGINAL_IN_USE
+                    && state != State.SEAL_MISSING;
         }
 
         boolean isSealed() {
@@ -240,7 +245,7 @@ public final class FailoverMonitor {
             case INTACT -> others.isRestartWaitOver() ? null : StandstillCause.DATABASE_RESTARTED;
             case SEALED, SEAL_USED -> StandstillCause.DATABASE_SEALED;
             case RESTORE_SUSPECTED -> StandstillCause.RESTORE_QUESTION_OPEN;
-            case ON_ANOTHER_SERVER, UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE ->
+            case ON_ANOTHER_SERVER, UNADOPTED, OTHER_TABLES, REPLACED, ORIGINAL_IN_USE, SEAL_MISSING ->
                 StandstillCause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isUsable()) {
@@ -295,6 +300,16 @@ public final class FailoverMonitor {
             identity.requireWritable();
             return TransactionResult.commit(
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
+        }
+        // A process that is starting has acknowledged nothing here, so the move can still be called off if it stops. A
+        // running process may have, so it challenges Temporal's record below, which voids the seal.
+        if (lastBinding == null
+                && owner != null
+                && owner.seal() != null
+                && !owner.challenged()
+                && identity.isCopyOf(owner)) {
+            return TransactionResult.rollBack(
+                    new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others, false));
         }
         if (!nothingHasChanged) {
             boolean areAllWitnessesKnown =
@@ -548,7 +563,15 @@ public final class FailoverMonitor {
             NamespaceBinding ours = found.ours();
             long epoch = Math.max(witnesses.epoch(), owner.epoch()) + 1;
             NamespaceBinding next = new NamespaceBinding(
-                    ours.tables(), ours.server(), epoch, ours.instance(), ours.beat(), transfers, false, null);
+                    ours.tables(),
+                    ours.server(),
+                    epoch,
+                    ours.instance(),
+                    ours.beat(),
+                    transfers,
+                    false,
+                    null,
+                    ours.moves());
             // Write Temporal's record first. Then instances on another server stop sending before the time that this
             // database records as the end of the lost period.
             if (replaceBinding(entry, next) && transactions.run(sql -> storeAdoptionAndResumeSends(sql, next, by))) {
@@ -568,9 +591,12 @@ public final class FailoverMonitor {
                             + " commits there: repeat this in "
                             + settings.lease().toSeconds() + " seconds");
         }
-        return replaceBinding(entry, ours)
+        // Counted from the database, so that a repeated or concurrent adoption leaves Temporal no move ahead of it.
+        long moves = ours.moves() + 1;
+        return replaceBinding(entry, ours.withMoves(moves))
                 && transactions.run(sql -> {
                     DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
+                    identity.row.setMoves(moves);
                     var decision =
                             new Action(by.operator(), Kind.ADOPT_DATABASE, null, "no commit is lost", by.reason());
                     return identity.state() == State.ON_ANOTHER_SERVER && identity.server.equals(ours.server())

@@ -155,6 +155,7 @@ record InstanceHeartbeats(
                     != null) {
                 sql.update(HEARTBEATS)
                         .set(HEARTBEATS.GONE, true)
+                        .set(HEARTBEATS.WRITTEN_OFF_AT, now)
                         .where(stillSilent)
                         .execute();
             }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
  *     An instance of the recorded database must answer with a new heartbeat before it sends again
  * @param seal the token with which that database is sealed or being sealed for a planned move; null if there is none
+ * @param moves how often the database has changed its server without a loss of commits
  */
 public record NamespaceBinding(
         String tables,
@@ -26,7 +27,8 @@ public record NamespaceBinding(
         long beat,
         long transfers,
         boolean challenged,
-        @Nullable String seal) {
+        @Nullable String seal,
+        long moves) {
 
     /** Implementations are thread-safe, and throw {@link UnavailableException} if the record cannot be read or written. */
     public interface BindingStore {
@@ -57,7 +59,20 @@ public record NamespaceBinding(
 
     NamespaceBinding withChallenge(long knownTransfers) {
         return new NamespaceBinding(
-                tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal);
+                tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal, moves);
+    }
+
+    NamespaceBinding withSeal(String token) {
+        return new NamespaceBinding(tables, server, epoch, instance, beat, transfers, challenged, token, moves);
+    }
+
+    NamespaceBinding withMoves(long count) {
+        return new NamespaceBinding(tables, server, epoch, instance, beat, transfers, challenged, seal, count);
+    }
+
+    /** Whether this record follows an adoption or a move that a database with these counts has not seen. */
+    public boolean isLaterThan(long otherEpoch, long otherMoves) {
+        return epoch > otherEpoch || (epoch == otherEpoch && moves > otherMoves);
     }
 
     /** Names the schema and the server, for messages. */

@@ -2,6 +2,7 @@ package dev.refundfence.engine.failover;
 
 import static dev.refundfence.engine.schema.Tables.DATABASE_SEAL;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -19,10 +20,15 @@ import dev.refundfence.engine.failover.FailoverMonitor.State;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Table;
+import org.jooq.impl.DSL;
 
 /**
  * Moves the database to another server without putting a refund in doubt (docs/how-to/move-the-database.md). An operator seals the
@@ -40,6 +46,9 @@ public final class PlannedMove {
     private static final String ADOPT_INSTEAD =
             ". Lead REFUNDS_DB_URL to the server that has the newest data. Only if this"
                     + " backup or copy is all that is left, unseal it as restored, and follow docs/how-to/restore.md";
+
+    private static final Set<String> TABLES_WRITTEN_UNDER_A_SEAL =
+            Set.of("heartbeats", "sso_accounts", "spring_session", "spring_session_attributes");
 
     private final FailoverMonitor monitor;
     private final Transactions transactions;
@@ -119,8 +128,27 @@ public final class PlannedMove {
         sql.update(DATABASE_SEAL)
                 .set(DATABASE_SEAL.SEALED_AT, DatabaseClock.NOW)
                 .set(DATABASE_SEAL.SEALED_SERVER, identity.server)
+                .set(DATABASE_SEAL.KEYS_DIGEST, digestHighestKeys(sql))
                 .execute();
         return TransactionResult.commit(true);
+    }
+
+    // A dump is loaded table by table, so the seal can arrive without the refunds. Each key is one look into an index.
+    private static String digestHighestKeys(DSLContext sql) {
+        List<String> keys = Objects.requireNonNull(DATABASE_SEAL.getSchema()).getTables().stream()
+                .filter(table ->
+                        !TABLES_WRITTEN_UNDER_A_SEAL.contains(table.getName().toLowerCase(Locale.ROOT)))
+                .sorted(Comparator.comparing(Table::getName))
+                .map(table -> table.getName() + "="
+                        + sql.fetchValue(DSL.select(DSL.function(
+                                        "HEX",
+                                        String.class,
+                                        DSL.max(Objects.requireNonNull(table.getPrimaryKey())
+                                                .getFields()
+                                                .getFirst())))
+                                .from(table)))
+                .toList();
+        return UUID.nameUUIDFromBytes(keys.toString().getBytes(UTF_8)).toString();
     }
 
     // A reply that arrives under the seal would wait in its instance's memory, and be lost if that instance is
@@ -130,13 +158,18 @@ public final class PlannedMove {
                 REFUND_JOBS, REFUND_JOBS.STATE.eq(RefundState.RUNNING), REFUND_JOBS.LEASE_UNTIL.gt(DatabaseClock.NOW));
     }
 
-    /** Opens the sealed database on the server that a new connection reaches. Does nothing if the database is open and intact. */
+    /** Opens the sealed database on the server that a new connection reaches. Does nothing if that is done already. */
     public SealStatus unseal(Destination destination, AuditInfo by) {
         transactions.replaceConnections();
         CheckResult found = monitor.check();
         if (!found.isSealed()) {
-            if (found.state() == State.INTACT || (found.isUsable() && destination == Destination.RESTORED)) {
+            if (found.state() == (destination == Destination.RESTORED ? State.UNADOPTED : State.INTACT)) {
                 return status();
+            }
+            if (destination == Destination.RESTORED) {
+                throw new MoveRefusedException(
+                        "this database is not sealed, and nothing was changed. If it is a backup,"
+                                + " mark it as restored: see step 3 of docs/how-to/restore.md");
             }
             throw new MoveRefusedException("this server does not show the seal, or another database is in use. Lead"
                     + " REFUNDS_DB_URL to the server that has the newest data, or follow docs/how-to/restore.md");
@@ -144,17 +177,54 @@ public final class PlannedMove {
         NamespaceBinding ours = found.ours();
         if (destination != Destination.RESTORED) {
             transactions.read(sql -> requireCompleteCopy(sql, destination, found));
-            // Temporal first: of two servers that show the token, only one may ever be opened.
-            String opener = monitor.bindingStore
-                    .useSeal(Objects.requireNonNull(ours.seal()), ours)
-                    .server();
-            if (!opener.equals(ours.server())) {
-                throw new MoveRefusedException("the database was unsealed on server " + opener + ADOPT_INSTEAD);
+        }
+        // This commit fails on a read-only replica, which must not use up the token.
+        String opener = transactions.write(sql -> markAsOpener(sql, ours));
+        // Temporal first: of all databases that show the token, only one may ever be opened without an adoption.
+        if (destination == Destination.RESTORED) {
+            voidSealInTemporal(ours);
+        } else {
+            NamespaceBinding first =
+                    monitor.bindingStore.useSeal(Objects.requireNonNull(ours.seal()), ours.withSeal(opener));
+            if (!first.server().equals(ours.server()) || !opener.equals(first.seal())) {
+                throw new MoveRefusedException(
+                        "another copy of the database was unsealed on server " + first.server() + ADOPT_INSTEAD);
             }
         }
         transactions.write(sql -> open(sql, destination, ours, by));
         monitor.check();
         return status();
+    }
+
+    /** Returns a random value that tells this database from a backup which is later loaded on the same server. */
+    private static String markAsOpener(DSLContext sql, NamespaceBinding ours) {
+        lockUnchangedSeal(sql, ours);
+        sql.update(DATABASE_SEAL)
+                .set(
+                        DATABASE_SEAL.OPENER,
+                        DSL.coalesce(DATABASE_SEAL.OPENER, UUID.randomUUID().toString()))
+                .execute();
+        return sql.fetchSingle(DATABASE_SEAL).getOpener();
+    }
+
+    private static void lockUnchangedSeal(DSLContext sql, NamespaceBinding ours) {
+        Seal seal = Seal.lock(sql);
+        if (!DatabaseIdentityRow.server(sql).equals(ours.server())
+                || !seal.isSealed()
+                || !Objects.equals(seal.token(), ours.seal())) {
+            throw new MoveRefusedException("the server or its seal has just changed: repeat this");
+        }
+    }
+
+    // This database is about to acknowledge requests and webhooks, which every other copy will lack.
+    private void voidSealInTemporal(NamespaceBinding ours) {
+        NamespaceBinding.VersionedBinding entry = monitor.bindingStore.read();
+        NamespaceBinding owner = entry.owner();
+        if (owner != null
+                && Objects.equals(owner.seal(), ours.seal())
+                && !monitor.bindingStore.replace(entry, owner.withChallenge(0))) {
+            throw new MoveRefusedException("Temporal's record of the database has just changed: repeat this");
+        }
     }
 
     private boolean requireCompleteCopy(DSLContext sql, Destination destination, CheckResult found) {
@@ -167,10 +237,19 @@ public final class PlannedMove {
             throw new MoveRefusedException("Temporal does not hold this seal's token, so the database may have been"
                     + " unsealed and used since" + ADOPT_INSTEAD);
         }
+        NamespaceBinding owner = Objects.requireNonNull(found.owner());
+        if (owner.challenged()) {
+            throw new MoveRefusedException(
+                    "since the seal, instances have run on a copy that was not sealed, and this server"
+                            + " lacks what they acknowledged there. Stop that copy. Then unseal this server as restored, and follow"
+                            + " docs/how-to/restore.md");
+        }
         Witnesses witnesses = transactions.witnesses();
         if (identity.state() != State.INTACT
                 || !identity.row.getServer().equals(sealedServer)
-                || identity.findMissingCommit(witnesses, witnesses.nextHeartbeat(), found.owner()) != null) {
+                || owner.transfers() > found.ours().transfers()
+                || !digestHighestKeys(sql).equals(sql.fetchSingle(DATABASE_SEAL).getKeysDigest())
+                || identity.findMissingCommit(witnesses, witnesses.nextHeartbeat(), owner) != null) {
             throw new MoveRefusedException(
                     "this server shows the seal, but lacks an earlier commit or is marked as restored" + ADOPT_INSTEAD);
         }
@@ -187,12 +266,11 @@ public final class PlannedMove {
 
     private boolean open(DSLContext sql, Destination destination, NamespaceBinding ours, AuditInfo by) {
         DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
-        Seal seal = Seal.lock(sql);
-        if (!identity.server.equals(ours.server()) || !seal.isSealed() || !Objects.equals(seal.token(), ours.seal())) {
-            throw new MoveRefusedException("the server or its seal has just changed: repeat this");
-        }
+        lockUnchangedSeal(sql, ours);
         if (destination != Destination.RESTORED) {
-            identity.recordPresentServer();
+            if (identity.recordPresentServer()) {
+                identity.row.setMoves(identity.row.getMoves() + 1);
+            }
             identity.renewHeartbeatsAfterSeal();
         } else if (identity.state() != State.UNADOPTED) {
             identity.recordLossAndStopSends(new PossibleLoss("it is restored", Set.of()), monitor.settings.lease());
@@ -203,6 +281,9 @@ public final class PlannedMove {
                 .setNull(DATABASE_SEAL.SEALING_UNTIL)
                 .setNull(DATABASE_SEAL.SEALED_AT)
                 .setNull(DATABASE_SEAL.SEALED_SERVER)
+                .setNull(DATABASE_SEAL.KEYS_DIGEST)
+                .setNull(DATABASE_SEAL.OPENER)
+                .set(DATABASE_SEAL.UNSEALED_AT, DatabaseClock.NOW)
                 .execute();
         String where = destination.word() + ": " + identity.server;
         OperatorActions.record(sql, new Action(by.operator(), Kind.UNSEAL_DATABASE, null, where, by.reason()));

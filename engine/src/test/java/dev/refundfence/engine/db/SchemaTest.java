@@ -195,9 +195,9 @@ class SchemaTest {
                     INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
             old.asOwner("DROP TABLE waiting_files");
-            old.asOwner("DROP TABLE commit_counters, database_seal");
-            old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at");
-            old.asOwner("ALTER TABLE heartbeats DROP COLUMN server");
+            old.asOwner("DROP TABLE commit_counters");
+            old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at, DROP COLUMN moves");
+            old.asOwner("ALTER TABLE heartbeats DROP COLUMN server, DROP COLUMN written_off_at");
             old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");
             old.asOwner("""
                     INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, totals, needs_approval,
@@ -224,6 +224,9 @@ class SchemaTest {
                     "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");
             var owner = new DatabaseLogin(old.access.url(), old.access.migrationUser(), old.access.migrationPassword());
 
+            old.asOwner("REPLACE INTO database_seal (id, sealed_at) VALUES (1, UTC_TIMESTAMP())");
+            assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("is sealed");
+            old.asOwner("DROP TABLE database_seal");
             assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("stop all instances");
             old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");
             assertThat(Schema.migrate(owner, null, List.of())).isTrue();

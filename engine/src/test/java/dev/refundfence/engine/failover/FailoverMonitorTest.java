@@ -141,7 +141,8 @@ class FailoverMonitorTest {
     void old_primary_is_refused_once_another_server_is_adopted() {
         Object lastBeat = store.transactions.read(sql -> sql.fetchValue("SELECT MAX(at) FROM heartbeats"));
         registry.replace(
-                registry.read(), new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false, null));
+                registry.read(),
+                new NamespaceBinding(owner().tables(), "the replica", 1, "other", 1, 0, false, null, 0));
 
         assertThat(watch.check().state()).isEqualTo(REPLACED);
         assertThat(send()).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
@@ -189,7 +190,7 @@ class FailoverMonitorTest {
     private void originalBeats(long beat) {
         registry.replace(
                 registry.read(),
-                new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false, null));
+                new NamespaceBinding(owner().tables(), "the old primary", 0, "other", beat, 0, false, null, 0));
     }
 
     @Test
@@ -390,7 +391,7 @@ class FailoverMonitorTest {
     void loss_begins_before_the_heartbeats_that_others_have_made_since() {
         store.rows.execute(REWIND + ", checked_at = '2000-01-01'");
         store.rows.execute(
-                "INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE, NULL)");
+                "INSERT INTO heartbeats VALUES ('other', 1, UTC_TIMESTAMP(6), UTC_TIMESTAMP(6), FALSE, NULL, NULL)");
 
         watch.check();
 

@@ -257,7 +257,7 @@ class HeartbeatGapTest {
 
     @Test
     void old_heartbeats_of_others_mean_nothing_while_one_instance_beats() {
-        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, '2000-01-01', '2000-01-01', TRUE, NULL)");
+        store.rows.execute("INSERT INTO heartbeats VALUES ('other', 1, '2000-01-01', '2000-01-01', TRUE, NULL, NULL)");
 
         assertThat(first.check().state()).isEqualTo(INTACT);
     }

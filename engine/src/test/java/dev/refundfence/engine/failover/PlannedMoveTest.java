@@ -3,6 +3,7 @@ package dev.refundfence.engine.failover;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.INTACT;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.ORIGINAL_IN_USE;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.SEALED;
+import static dev.refundfence.engine.failover.FailoverMonitor.State.SEAL_MISSING;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.SEAL_USED;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.UNADOPTED;
 import static dev.refundfence.engine.failover.PlannedMove.Destination.NEW_SERVER;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sealing and unsealing. The server's name is changed by hand here; {@code PlannedMoveIT} has two real servers. */
@@ -84,7 +86,7 @@ class PlannedMoveTest {
     }
 
     private NamespaceBinding onOtherServer(long beat) {
-        return new NamespaceBinding(owner().tables(), "the other server", 0, "other", beat, 0, false, null);
+        return new NamespaceBinding(owner().tables(), "the other server", 0, "other", beat, 0, false, null, 0);
     }
 
     private BeginAnswer send(long job) {
@@ -131,6 +133,7 @@ class PlannedMoveTest {
         assertThat(owner().epoch())
                 .as("a new epoch would stop batches and open gaps")
                 .isZero();
+        assertThat(owner().moves()).isEqualTo(isMoved ? 1 : 0);
         assertThat(move.unseal(NEW_SERVER, ADA)).as("a repeated command").isEqualTo(unsealed);
     }
 
@@ -227,6 +230,11 @@ class PlannedMoveTest {
                         .recordClaimsAndGetRoles(
                                 new SsoAccounts.Claims("7", "ada", List.of("approver"), Instant.ofEpochSecond(9))))
                 .containsExactly("approver");
+        assertThat(new PlannedMove(anotherInstance())
+                        .unseal(SAME_SERVER, ADA)
+                        .seal()
+                        .phase())
+                .isEqualTo(Phase.OPEN);
     }
 
     @Test
@@ -268,7 +276,7 @@ class PlannedMoveTest {
     void unsealing_that_dies_after_it_has_used_the_token_is_repeated_on_another_instance() {
         seal();
         copyToNewServer();
-        Paused.dyingAfter(0, () -> move.unseal(NEW_SERVER, ADA).seal().phase() == Phase.OPEN);
+        Paused.dyingAfter(2, () -> move.unseal(NEW_SERVER, ADA).seal().phase() == Phase.OPEN);
         assertThat(move.status().seal().phase()).isEqualTo(Phase.SEALED);
 
         assertThat(new PlannedMove(anotherInstance())
@@ -311,8 +319,8 @@ class PlannedMoveTest {
     @Test
     void no_lease_is_renewed_until_the_token_has_left_temporal() {
         seal();
-        // The command's second commit is its last check, which then loses the race for Temporal's record.
-        try (var unsealing = Paused.at(PausePoint.COMMITTED, 1, () -> move.unseal(SAME_SERVER, ADA))) {
+        // The command's third commit is its last check, which then loses the race for Temporal's record.
+        try (var unsealing = Paused.at(PausePoint.COMMITTED, 2, () -> move.unseal(SAME_SERVER, ADA))) {
             temporal.replace(temporal.read(), owner());
             unsealing.goOn();
         }
@@ -351,6 +359,124 @@ class PlannedMoveTest {
         store.asOwner(flaw);
 
         assertThatThrownBy(() -> move.unseal(NEW_SERVER, ADA)).hasMessageContaining("lacks an earlier commit");
+    }
+
+    /** Seals the old server, and leads the instances to a copy from before the seal. Returns what leads them back. */
+    private Runnable switchToCopyWithoutSeal() {
+        Runnable copy = backUp();
+        seal();
+        Runnable original = backUp();
+        copy.run();
+        copyToNewServer();
+        NamespaceBinding sealed = owner();
+        temporal.replace(
+                temporal.read(),
+                new NamespaceBinding(
+                        sealed.tables(),
+                        "the old server",
+                        0,
+                        sealed.instance(),
+                        sealed.beat(),
+                        0,
+                        false,
+                        sealed.seal(),
+                        0));
+        return original;
+    }
+
+    @Test
+    void no_instance_starts_on_a_copy_without_the_seal_so_the_move_can_be_called_off() {
+        Runnable goBack = switchToCopyWithoutSeal();
+
+        FailoverMonitor.CheckResult start = anotherInstance().check();
+
+        assertThat(start.state()).isEqualTo(SEAL_MISSING);
+        assertThat(start.isUsable()).isFalse();
+        goBack.run();
+        assertThat(move.unseal(SAME_SERVER, ADA).seal().phase()).isEqualTo(Phase.OPEN);
+    }
+
+    @Test
+    void copy_without_the_seal_can_be_marked_as_restored_and_adopted() {
+        switchToCopyWithoutSeal();
+
+        store.asOwner("UPDATE database_identity SET server = 'restored'");
+
+        assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void move_is_not_called_off_after_an_instance_has_run_on_a_copy_without_the_seal() {
+        Runnable goBack = switchToCopyWithoutSeal();
+        assertThat(monitor.check().state()).isEqualTo(UNADOPTED);
+        goBack.run();
+        FailoverMonitor restarted = anotherInstance();
+
+        assertThatThrownBy(() -> new PlannedMove(restarted).unseal(SAME_SERVER, ADA))
+                .hasMessageContaining("a copy that was not sealed");
+
+        new PlannedMove(restarted).unseal(RESTORED, ADA);
+        assertThat(restarted.adopt(ADA, true)).isEqualTo(UNADOPTED);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTORED", "SAME_SERVER"})
+    void backup_is_not_unsealed_after_an_unsealing_whose_last_check_never_reached_temporal(
+            PlannedMove.Destination first) {
+        seal();
+        Runnable restore = backUp();
+        // Dies just after its second commit, which opens the database.
+        Paused.dyingAfter(3, () -> move.unseal(first, ADA).seal().phase() == Phase.OPEN);
+        assertThat(move.status().seal().phase()).isEqualTo(Phase.OPEN);
+        restore.run();
+        store.asOwner("DELETE FROM operator_actions WHERE action = 'unseal_database'");
+
+        assertThatThrownBy(() -> new PlannedMove(anotherInstance()).unseal(SAME_SERVER, ADA))
+                .hasMessageContaining(first == RESTORED ? "a copy that was not sealed" : "another copy");
+    }
+
+    @Test
+    void server_that_cannot_commit_leaves_the_token_to_another() {
+        seal();
+        copyToNewServer();
+
+        Paused.dyingAfter(0, () -> move.unseal(NEW_SERVER, ADA).seal().phase() == Phase.OPEN);
+
+        assertThat(temporal.useSeal(Objects.requireNonNull(owner().seal()), onOtherServer(1)))
+                .isEqualTo(onOtherServer(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restarted_instance_does_not_unseal_a_dump_whose_loading_broke_off(boolean lacksTransfer) {
+        store.accepted();
+        seal();
+        copyToNewServer();
+        if (lacksTransfer) {
+            NamespaceBinding sealed = owner();
+            temporal.replace(
+                    temporal.read(),
+                    new NamespaceBinding(
+                            sealed.tables(),
+                            sealed.server(),
+                            0,
+                            sealed.instance(),
+                            sealed.beat(),
+                            1,
+                            false,
+                            sealed.seal(),
+                            0));
+        } else {
+            store.asOwner("DELETE FROM refund_transitions");
+        }
+
+        assertThatThrownBy(() -> new PlannedMove(anotherInstance()).unseal(NEW_SERVER, ADA))
+                .hasMessageContaining("lacks an earlier commit");
+    }
+
+    @Test
+    void open_database_is_not_unsealed_as_restored() {
+        assertThatThrownBy(() -> move.unseal(RESTORED, ADA)).hasMessageContaining("mark it as restored");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.refundfence.engine.failover;
 
 import static dev.refundfence.engine.failover.FailoverMonitor.State.INTACT;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.ON_ANOTHER_SERVER;
+import static dev.refundfence.engine.failover.FailoverMonitor.State.REPLACED;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,6 +16,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -69,7 +71,7 @@ class UnannouncedMoveTest {
     }
 
     @Test
-    void adoption_waits_for_all_instances_and_then_leaves_no_trace() {
+    void adoption_waits_for_all_instances_and_then_leaves_no_trace_but_the_count_of_moves() {
         long queued = store.accepted();
         String before = identity();
         serverChanges();
@@ -81,6 +83,7 @@ class UnannouncedMoveTest {
         assertThat(first.adopt(ADA, false)).isEqualTo(ON_ANOTHER_SERVER);
 
         assertThat(second.check().state()).isEqualTo(INTACT);
+        store.asOwner("UPDATE database_identity SET moves = moves - 1");
         assertThat(identity()).isEqualTo(before);
         assertThat(send(queued)).isInstanceOf(BeginAnswer.Begun.class);
     }
@@ -125,6 +128,40 @@ class UnannouncedMoveTest {
         new FailoverMonitor(store.transactions, temporal, withoutLease).check();
 
         assertThatThrownBy(() -> first.adopt(ADA, true)).isInstanceOf(MoveRefusedException.class);
+    }
+
+    @Test
+    void no_instance_starts_on_the_old_primary_after_the_adoption() {
+        second.onShutdown();
+        serverChanges();
+        first.adopt(ADA, false);
+        NamespaceBinding owner = Objects.requireNonNull(temporal.read().owner());
+
+        // From here on, the test's server plays the old primary.
+        temporal.replace(
+                temporal.read(),
+                new NamespaceBinding(
+                        owner.tables(), "the new server", owner.epoch(), "other", 1, 0, false, null, owner.moves()));
+        store.asOwner("UPDATE database_identity SET moves = 0");
+
+        assertThat(monitor(new Transactions(store.pool)).check().state()).isEqualTo(REPLACED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void instance_that_was_written_off_makes_it_a_loss_for_an_hour(boolean isRecent) {
+        // No wait for a restart of the server may keep the instance from being written off.
+        var withoutLease = new FailoverMonitor.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false);
+        new FailoverMonitor(store.transactions, temporal, withoutLease).check();
+        if (!isRecent) {
+            store.asOwner("UPDATE heartbeats SET written_off_at = written_off_at - INTERVAL 61 MINUTE");
+        }
+        serverChanges();
+        first.check();
+
+        minutesPass(11);
+
+        assertThat(first.check().state()).isEqualTo(isRecent ? UNADOPTED : ON_ANOTHER_SERVER);
     }
 
     @Test

@@ -6,6 +6,9 @@ import java.util.Set;
  * Models one refund across a move to another server that leaves nothing in doubt: under a seal, or unannounced with all witnesses present
  * (docs/explanation/failover.md). The provider ignores keys. Server 0 is the old one, and server 1 its copy. Every other way to go on is an
  * adoption, which {@link FailoverModel} has.
+ *
+ * <p>Webhooks and requests that a server acknowledges without a lease are not modelled. {@code PlannedMoveTest} and {@code
+ * UnannouncedMoveTest} cover the rules that protect those. These rules only refuse more, so the model allows every move that the code does.
  */
 record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State> {
 
