@@ -37,6 +37,7 @@ public record Seal(
 
     private enum Treatment {
         IGNORES_SEAL,
+        CHECKS_DATABASE,
         BEGINS_CALL
     }
 
@@ -96,6 +97,11 @@ public record Seal(
         sql.data(Seal.class, Treatment.BEGINS_CALL);
     }
 
+    /** Lets the transaction of {@code sql} commit to an open database despite {@link Transactions#setSealInForce}. */
+    public static void allowCheckOfDatabase(DSLContext sql) {
+        sql.data(Seal.class, Treatment.CHECKS_DATABASE);
+    }
+
     // The shared lock lasts until the COMMIT. Without it, an instance that freezes here could commit after the seal.
     static void requireOpenUntilCommit(DSLContext sql) {
         Object treatment = sql.data(Seal.class);
@@ -111,6 +117,9 @@ public record Seal(
         });
         if (phase == Phase.SEALED) {
             Transactions.of(sql).rememberSeal();
+            throw new DatabaseSealedException();
+        }
+        if (treatment != Treatment.CHECKS_DATABASE && Transactions.of(sql).isSealInForce()) {
             throw new DatabaseSealedException();
         }
         if (phase == Phase.SEALING && treatment == Treatment.BEGINS_CALL) {

@@ -53,6 +53,7 @@ public final class Transactions extends TransactionRunner {
     private final Witnesses witnesses = new Witnesses();
     private final Set<DataSource> pools = ConcurrentHashMap.newKeySet();
     private volatile boolean hasMetSeal;
+    private volatile boolean isSealInForce;
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -100,6 +101,15 @@ public final class Transactions extends TransactionRunner {
     /** Whether a transaction has found the database sealed since {@link #replaceConnections}. */
     public boolean hasMetSeal() {
         return hasMetSeal;
+    }
+
+    /** While this is set, this process treats every server as sealed, because its address may lead to a copy that lacks the seal. */
+    public void setSealInForce(boolean isInForce) {
+        isSealInForce = isInForce;
+    }
+
+    boolean isSealInForce() {
+        return isSealInForce;
     }
 
     void rememberSeal() {

@@ -209,8 +209,16 @@ public final class FailoverMonitor {
         lastBindingWriteFailed = false;
         if (written) {
             lastBinding = next;
+            endSealUnlessHeldBy(next);
         }
         return written;
+    }
+
+    // A process that has seen the seal acknowledges nothing until Temporal shows that the seal is used or void.
+    private void endSealUnlessHeldBy(@Nullable NamespaceBinding owner) {
+        if (owner == null || owner.seal() == null || owner.challenged()) {
+            transactions.setSealInForce(false);
+        }
     }
 
     // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands,
@@ -252,6 +260,11 @@ public final class FailoverMonitor {
             return found;
         }
         lastBinding = entry == null ? lastBinding : entry.owner();
+        if (found.isSealed()) {
+            transactions.setSealInForce(true);
+        } else if (entry != null) {
+            endSealUnlessHeldBy(entry.owner());
+        }
         if (!found.isSealed()) {
             lastHeartbeats = others;
             witnesses.rememberCommitted(heartbeat, found.ours().epoch());
@@ -273,6 +286,7 @@ public final class FailoverMonitor {
     private TransactionResult<Comparison> checkAndWriteHeartbeat(
             DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
         Transactions.skipLostCommitCounter(sql);
+        Seal.allowCheckOfDatabase(sql);
         NamespaceBinding owner = entry == null ? null : entry.owner();
         // The seal is read first, so that nothing below is from before an unsealing.
         Seal seal = Seal.read(sql);

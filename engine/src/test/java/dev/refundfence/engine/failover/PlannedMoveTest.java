@@ -397,6 +397,20 @@ class PlannedMoveTest {
     }
 
     @Test
+    void running_instance_writes_to_a_copy_without_the_seal_only_after_it_has_voided_the_seal() {
+        switchToCopyWithoutSeal();
+        temporal.isReadOnly = true;
+        assertThatThrownBy(monitor::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
+        assertThatThrownBy(store::payment).isInstanceOf(DatabaseSealedException.class);
+
+        temporal.isReadOnly = false;
+        monitor.check();
+
+        assertThat(owner().challenged()).isTrue();
+        store.payment();
+    }
+
+    @Test
     void copy_without_the_seal_can_be_marked_as_restored_and_adopted() {
         switchToCopyWithoutSeal();
 
