@@ -49,6 +49,7 @@ class StackTest {
     @Tag("slow")
     void stack_leaves_no_process_whether_it_is_stopped_or_killed() throws Exception {
         FakeService.packInto(home);
+        Files.copy(Folders.home().resolve("docker-compose.yml"), home.resolve("docker-compose.yml"));
         // So that nothing is installed a second time.
         Files.createSymbolicLink(
                 Folders.create(home.resolve(".cache")).resolve("conda-forge"),
