@@ -10,7 +10,6 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import io.grpc.Status;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
@@ -164,7 +163,7 @@ final class NamespaceGuard implements AutoCloseable {
                         + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
                         + TemporalBindingStore.WORKFLOW_ID;
             case SEAL_MISSING ->
-                "The other is sealed for a planned move, and this copy lacks the seal. Complete the copy, or point"
+                "The other was sealed for a planned move, and this copy lacks the seal. Complete the copy, or point"
                         + " REFUNDS_DB_URL at the other and call the move off."
                         + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
             case REPLACED ->
@@ -180,10 +179,11 @@ final class NamespaceGuard implements AutoCloseable {
         if (advice == null) {
             return found.state();
         }
+        NamespaceBinding owner = found.owner();
         throw StartRefusedException.serviceUnusable(
                 "Temporal's namespace '" + namespace + "' belongs to another database."
                         + "\n  its database: "
-                        + Objects.requireNonNull(found.owner()).database()
+                        + (owner == null ? "not on record" : owner.database())
                         + "\n  this one:     " + found.ours().database() + "\n" + advice,
                 null);
     }

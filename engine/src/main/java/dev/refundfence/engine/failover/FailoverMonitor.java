@@ -1,6 +1,7 @@
 package dev.refundfence.engine.failover;
 
 import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
+import static dev.refundfence.engine.schema.Tables.DATABASE_SEAL;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 
 import dev.refundfence.engine.db.OperatorActions;
@@ -63,6 +64,8 @@ public final class FailoverMonitor {
 
     private @Nullable InstanceHeartbeats lastHeartbeats;
     private @Nullable NamespaceBinding lastBinding;
+    // When the newest seal that a check has seen was set; null once a check has found a database unsealed since.
+    private @Nullable Instant sealedAt;
     private boolean lastBindingWriteFailed;
     private int stillInUseAnswerCount;
     private long bankTransfersSeen;
@@ -109,7 +112,7 @@ public final class FailoverMonitor {
         SEALED,
         /** The database is sealed, but Temporal does not hold its token: this is the old server after a move, or a backup. */
         SEAL_USED,
-        /** This process is starting on a copy that lacks the seal of a move that is under way. It must stop. */
+        /** This is a copy from before a seal, which this process has seen, or finds in Temporal as it starts. It must stop. */
         SEAL_MISSING,
         /**
          * The server has changed without a seal, and no instance misses a commit so far. Nothing is sent until an operator adopts the
@@ -209,16 +212,8 @@ public final class FailoverMonitor {
         lastBindingWriteFailed = false;
         if (written) {
             lastBinding = next;
-            endSealUnlessHeldBy(next);
         }
         return written;
-    }
-
-    // A process that has seen the seal acknowledges nothing until Temporal shows that the seal is used or void.
-    private void endSealUnlessHeldBy(@Nullable NamespaceBinding owner) {
-        if (owner == null || owner.seal() == null || owner.challenged()) {
-            transactions.setSealInForce(false);
-        }
     }
 
     // Asks, by a flag in Temporal's record, whether the database named there is still in use. While the flag stands,
@@ -260,12 +255,9 @@ public final class FailoverMonitor {
             return found;
         }
         lastBinding = entry == null ? lastBinding : entry.owner();
-        if (found.isSealed()) {
-            transactions.setSealInForce(true);
-        } else if (entry != null) {
-            endSealUnlessHeldBy(entry.owner());
-        }
+        transactions.setSealInForce(found.isSealed());
         if (!found.isSealed()) {
+            sealedAt = null;
             lastHeartbeats = others;
             witnesses.rememberCommitted(heartbeat, found.ours().epoch());
             if (entry != null && others.isRestartWaitOver()) {
@@ -291,7 +283,9 @@ public final class FailoverMonitor {
         // The seal is read first, so that nothing below is from before an unsealing.
         Seal seal = Seal.read(sql);
         InstanceHeartbeats others = InstanceHeartbeats.read(sql, heartbeat.instance(), settings, lastHeartbeats);
-        if (seal.isSealed()) {
+        Instant sealTime = seal.sealedAt();
+        if (sealTime != null) {
+            sealedAt = sealedAt == null || sealTime.isAfter(sealedAt) ? sealTime : sealedAt;
             return TransactionResult.rollBack(compareSealed(sql, seal, entry, heartbeat, others));
         }
         PossibleLoss lossAtRestart = others.possibleLossAtRestart(
@@ -315,13 +309,16 @@ public final class FailoverMonitor {
             return TransactionResult.commit(
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
-        // A process that is starting has acknowledged nothing here, so the move can still be called off if it stops. A
-        // running process may have, so it challenges Temporal's record below, which voids the seal.
-        if (lastBinding == null
+        // A process that is starting, or has seen the seal, has acknowledged nothing on a copy without the seal. So it
+        // stops, and the move can be called off. Any other process may have, so it challenges Temporal's record, which
+        // voids the seal.
+        boolean startsOnCopy = lastBinding == null
                 && owner != null
                 && owner.seal() != null
                 && !owner.challenged()
-                && identity.isCopyOf(owner)) {
+                && identity.isCopyOf(owner);
+        if (startsOnCopy
+                || (sealedAt != null && !sql.fetchExists(DATABASE_SEAL, DATABASE_SEAL.UNSEALED_AT.ge(sealedAt)))) {
             return TransactionResult.rollBack(
                     new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others, false));
         }

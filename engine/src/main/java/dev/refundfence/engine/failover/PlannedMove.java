@@ -20,6 +20,7 @@ import dev.refundfence.engine.failover.FailoverMonitor.State;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +28,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.Record;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
 
@@ -139,16 +142,21 @@ public final class PlannedMove {
                 .filter(table ->
                         !TABLES_WRITTEN_UNDER_A_SEAL.contains(table.getName().toLowerCase(Locale.ROOT)))
                 .sorted(Comparator.comparing(Table::getName))
-                .map(table -> table.getName() + "="
-                        + sql.fetchValue(DSL.select(DSL.function(
-                                        "HEX",
-                                        String.class,
-                                        DSL.max(Objects.requireNonNull(table.getPrimaryKey())
-                                                .getFields()
-                                                .getFirst())))
-                                .from(table)))
+                .map(table -> table.getName() + "=" + highestKey(sql, table))
                 .toList();
         return UUID.nameUUIDFromBytes(keys.toString().getBytes(UTF_8)).toString();
+    }
+
+    private static List<List<Object>> highestKey(DSLContext sql, Table<?> table) {
+        List<? extends Field<?>> key =
+                Objects.requireNonNull(table.getPrimaryKey()).getFields();
+        return sql.select(key.stream()
+                        .map(column -> DSL.function("HEX", String.class, column))
+                        .toList())
+                .from(table)
+                .orderBy(key.stream().map(Field::desc).toList())
+                .limit(1)
+                .fetch(Record::intoList);
     }
 
     // A reply that arrives under the seal would wait in its instance's memory, and be lost if that instance is
@@ -178,8 +186,9 @@ public final class PlannedMove {
         if (destination != Destination.RESTORED) {
             transactions.read(sql -> requireCompleteCopy(sql, destination, found));
         }
-        // This commit fails on a read-only replica, which must not use up the token.
-        String opener = transactions.write(sql -> markAsOpener(sql, ours));
+        // This commit fails on a read-only replica, which must not use up the token. It raises no commit counter,
+        // because the database must still match its digest if this command dies.
+        String opener = transactions.writeHousekeeping(sql -> markAsOpener(sql, ours));
         // Temporal first: of all databases that show the token, only one may ever be opened without an adoption.
         if (destination == Destination.RESTORED) {
             voidSealInTemporal(ours);
@@ -207,13 +216,15 @@ public final class PlannedMove {
         return sql.fetchSingle(DATABASE_SEAL).getOpener();
     }
 
-    private static void lockUnchangedSeal(DSLContext sql, NamespaceBinding ours) {
+    /** Returns when the database was sealed. */
+    private static Instant lockUnchangedSeal(DSLContext sql, NamespaceBinding ours) {
         Seal seal = Seal.lock(sql);
         if (!DatabaseIdentityRow.server(sql).equals(ours.server())
                 || !seal.isSealed()
                 || !Objects.equals(seal.token(), ours.seal())) {
             throw new MoveRefusedException("the server or its seal has just changed: repeat this");
         }
+        return Objects.requireNonNull(seal.sealedAt());
     }
 
     // This database is about to acknowledge requests and webhooks, which every other copy will lack.
@@ -266,7 +277,10 @@ public final class PlannedMove {
 
     private boolean open(DSLContext sql, Destination destination, NamespaceBinding ours, AuditInfo by) {
         DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
-        lockUnchangedSeal(sql, ours);
+        Instant sealedAt = lockUnchangedSeal(sql, ours);
+        // Instances recognize the unsealed database by this time, even if its clock is behind the old server's.
+        Instant now = DatabaseClock.read(sql);
+        Instant unsealedAt = now.isBefore(sealedAt) ? sealedAt : now;
         if (destination != Destination.RESTORED) {
             if (identity.recordPresentServer()) {
                 identity.row.setMoves(identity.row.getMoves() + 1);
@@ -283,7 +297,7 @@ public final class PlannedMove {
                 .setNull(DATABASE_SEAL.SEALED_SERVER)
                 .setNull(DATABASE_SEAL.KEYS_DIGEST)
                 .setNull(DATABASE_SEAL.OPENER)
-                .set(DATABASE_SEAL.UNSEALED_AT, DatabaseClock.NOW)
+                .set(DATABASE_SEAL.UNSEALED_AT, unsealedAt)
                 .execute();
         String where = destination.word() + ": " + identity.server;
         OperatorActions.record(sql, new Action(by.operator(), Kind.UNSEAL_DATABASE, null, where, by.reason()));

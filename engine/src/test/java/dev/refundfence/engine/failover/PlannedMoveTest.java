@@ -276,8 +276,12 @@ class PlannedMoveTest {
     void unsealing_that_dies_after_it_has_used_the_token_is_repeated_on_another_instance() {
         seal();
         copyToNewServer();
-        Paused.dyingAfter(2, () -> move.unseal(NEW_SERVER, ADA).seal().phase() == Phase.OPEN);
+        var counters = store.transactions.read(sql -> sql.fetch(COMMIT_COUNTERS));
+        var first = new PlannedMove(anotherInstance());
+        Paused.dyingAfter(2, () -> first.unseal(NEW_SERVER, ADA).seal().phase() == Phase.OPEN);
         assertThat(move.status().seal().phase()).isEqualTo(Phase.SEALED);
+        var countersAfter = store.transactions.read(sql -> sql.fetch(COMMIT_COUNTERS));
+        assertThat(countersAfter).as("the seal's digest covers these").isEqualTo(counters);
 
         assertThat(new PlannedMove(anotherInstance())
                         .unseal(NEW_SERVER, ADA)
@@ -341,7 +345,7 @@ class PlannedMoveTest {
 
         assertThatThrownBy(() -> move.unseal(NEW_SERVER, ADA)).hasMessageContaining("does not show the seal");
 
-        assertThat(monitor.check().state()).isEqualTo(UNADOPTED);
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
     }
 
     @ParameterizedTest
@@ -396,17 +400,34 @@ class PlannedMoveTest {
         assertThat(move.unseal(SAME_SERVER, ADA).seal().phase()).isEqualTo(Phase.OPEN);
     }
 
-    @Test
-    void running_instance_writes_to_a_copy_without_the_seal_only_after_it_has_voided_the_seal() {
-        switchToCopyWithoutSeal();
-        temporal.isReadOnly = true;
-        assertThatThrownBy(monitor::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
-        assertThatThrownBy(store::payment).isInstanceOf(DatabaseSealedException.class);
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void instance_that_has_seen_the_seal_never_writes_to_a_copy_without_it(boolean isCalledOffFirst) {
+        Runnable goBack = switchToCopyWithoutSeal();
+        Runnable toCopy = backUp();
+        if (isCalledOffFirst) {
+            goBack.run();
+            new PlannedMove(anotherInstance()).unseal(SAME_SERVER, ADA);
+            toCopy.run();
+        }
 
-        temporal.isReadOnly = false;
+        FailoverMonitor.CheckResult found = monitor.check();
+
+        assertThatThrownBy(store::payment).isInstanceOf(DatabaseSealedException.class);
+        assertThat(found.state()).isEqualTo(SEAL_MISSING);
+        assertThat(owner().challenged()).as("the seal is void").isFalse();
+    }
+
+    @Test
+    void instance_that_has_seen_the_seal_writes_to_the_unsealed_server_whose_clock_is_behind() {
+        seal();
+        copyToNewServer();
+        store.asOwner("UPDATE database_seal SET sealed_at = sealed_at + INTERVAL 10 MINUTE");
         monitor.check();
 
-        assertThat(owner().challenged()).isTrue();
+        new PlannedMove(anotherInstance()).unseal(NEW_SERVER, ADA);
+
+        assertThat(monitor.check().state()).isEqualTo(INTACT);
         store.payment();
     }
 
@@ -420,9 +441,11 @@ class PlannedMoveTest {
     }
 
     @Test
-    void move_is_not_called_off_after_an_instance_has_run_on_a_copy_without_the_seal() {
+    void move_is_not_called_off_after_an_instance_that_missed_the_seal_has_run_on_a_copy_without_it() {
+        FailoverMonitor unaware = anotherInstance();
+        unaware.check();
         Runnable goBack = switchToCopyWithoutSeal();
-        assertThat(monitor.check().state()).isEqualTo(UNADOPTED);
+        assertThat(unaware.check().state()).isEqualTo(UNADOPTED);
         goBack.run();
         FailoverMonitor restarted = anotherInstance();
 
@@ -486,6 +509,18 @@ class PlannedMoveTest {
 
         assertThatThrownBy(() -> new PlannedMove(anotherInstance()).unseal(NEW_SERVER, ADA))
                 .hasMessageContaining("lacks an earlier commit");
+    }
+
+    @Test
+    void dump_that_lacks_the_last_of_one_callers_payments_is_not_unsealed() {
+        store.payment();
+        store.payment();
+        seal();
+        copyToNewServer();
+
+        store.asOwner("DELETE FROM payments ORDER BY caller DESC, payment_id DESC LIMIT 1");
+
+        assertThatThrownBy(() -> move.unseal(NEW_SERVER, ADA)).hasMessageContaining("lacks an earlier commit");
     }
 
     @Test
