@@ -128,6 +128,9 @@ class TransactionTest {
     // On a real wire the pool hides this fault from us, as long as the pool is the one that it is today.
     private static DataSource failingToTakeBack(DataSource pool) {
         return fake(DataSource.class, (any, method, arguments) -> {
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(pool, arguments);
+            }
             Connection real = pool.getConnection();
             return fake(Connection.class, (connection, called, given) -> {
                 Object result = called.invoke(real, given);

@@ -41,10 +41,6 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
     @Override
     public void addFormatters(FormatterRegistry registry) {
         registry.addConverterFactory(new EnumWords());
-        // Spring's own conversion would read "1 2" as 12 and "0x10" as 16. A formatter is not asked about an empty
-        // text.
-        registry.addFormatterForFieldType(Long.class, new Decimal<>(Long::valueOf));
-        registry.addFormatterForFieldType(Integer.class, new Decimal<>(Integer::valueOf));
     }
 
     @Override
@@ -73,7 +69,7 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
         });
     }
 
-    /** Fills a record only from the parameters and path variables that have its components' names. */
+    /** Fills a record only from the parameters and path variables that have its components' names, and reads numbers strictly. */
     @ControllerAdvice
     static class RecordBinding {
 
@@ -84,6 +80,9 @@ public class StrictMvcConfiguration implements WebMvcConfigurer {
                     && request.getParameterMap().keySet().stream().anyMatch(name -> name.contains("["))) {
                 throw new ServletRequestBindingException("a parameter's name has a bracket");
             }
+            // Spring would read "1 2" as 12, and "0x10" as 16.
+            binder.addCustomFormatter(new Decimal<>(Long::valueOf), Long.class, long.class);
+            binder.addCustomFormatter(new Decimal<>(Integer::valueOf), Integer.class, int.class);
             binder.setDeclarativeBinding(true);
             // Otherwise "!caller" stands in for "caller", unseen by the checks of that parameter.
             binder.setFieldDefaultPrefix(null);
