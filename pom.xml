@@ -94,8 +94,6 @@
     <tests.tuning>-Xmx1g "@${maven.multiModuleProjectDirectory}/.mvn/short-lived.options"</tests.tuning>
     <!-- The tests of engine and src run while no other module is left to build, and one JVM uses only one core. -->
     <large.module.forks>2</large.module.forks>
-    <!-- Each fork starts a stack of its own, which pays only in the slow tier. -->
-    <end.to.end.forks>1</end.to.end.forks>
     <!-- The ordinary suite. The profiles slow and long choose the other tiers: see docs/how-to/test.md. -->
     <excludedGroups>slow,long</excludedGroups>
     <!-- What the tests print goes to target/surefire-reports and target/failsafe-reports. -->
@@ -322,8 +320,6 @@
       <id>slow</id>
       <properties>
         <excludedGroups>long</excludedGroups>
-        <!-- End-to-end tests mostly wait for timers and time-outs. -->
-        <end.to.end.forks>2</end.to.end.forks>
       </properties>
     </profile>
 
@@ -335,7 +331,6 @@
         <excludedGroups/>
         <reuseForks>false</reuseForks>
         <large.module.forks>1</large.module.forks>
-        <end.to.end.forks>1</end.to.end.forks>
         <!-- They print their progress. -->
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <!-- The model search and the simulator spend minutes in a few loops, so the optimising compiler pays. -->

@@ -226,7 +226,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <forkCount>${end.to.end.forks}</forkCount>
           <!-- Any order works. This one is the same on every machine. -->
           <runOrder>alphabetical</runOrder>
         </configuration>
