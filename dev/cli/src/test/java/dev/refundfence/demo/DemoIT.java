@@ -49,7 +49,7 @@ class DemoIT {
     @Tag("crashes")
     @Timeout(600)
     void the_demo_ends_with_nothing_installed(@TempDir Path bare) throws Exception {
-        for (String folder : List.of("src", "ledger", "dev", "examples", ".mvn")) {
+        for (String folder : List.of("src", "ledger", "dev", "examples", ".mvn", "docker-compose.yml")) {
             Files.createSymbolicLink(bare.resolve(folder), Folders.home().resolve(folder));
         }
         Path log = bare.resolve("demo.log");

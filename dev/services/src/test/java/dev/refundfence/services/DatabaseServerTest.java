@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On the server that this machine has. CI runs it on MySQL and on the embedded MariaDB. */
+/** On the server that this machine has. */
 @Tag("service")
 @Tag("slow")
 class DatabaseServerTest {
