@@ -11,6 +11,7 @@ import dev.refundfence.app.support.Invariants;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund.State;
@@ -251,6 +252,6 @@ class RealCasesIT {
     }
 
     private static JdbcClient owner() {
-        return JdbcClient.create(Invariants.asOwner(STACK.applicationSchema()));
+        return TestSql.client(Invariants.asOwner(STACK.applicationSchema()));
     }
 }

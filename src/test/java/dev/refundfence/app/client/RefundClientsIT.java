@@ -6,6 +6,7 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
@@ -17,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Both transports pass the suite, against the running application with the ledger and a fake Stripe. */
@@ -122,7 +122,7 @@ class RefundClientsIT {
         @Override
         void ageEvents(String key) {
             SchemaAccess schema = SharedStack.STACK.applicationSchema();
-            JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()))
+            TestSql.client(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()))
                     .sql("UPDATE outbox_events SET created_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE"
                             + " WHERE job_id = (SELECT id FROM refund_jobs WHERE caller = ? AND operation_key = ?)")
                     .params(CALLER, key)

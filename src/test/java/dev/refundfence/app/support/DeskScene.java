@@ -143,7 +143,7 @@ public final class DeskScene implements AutoCloseable {
     /** As the user who may change everything. */
     public JdbcClient sql() {
         SchemaAccess access = stack.applicationSchema();
-        return JdbcClient.create(
+        return TestSql.client(
                 new DriverManagerDataSource(access.url(), access.migrationUser(), access.migrationPassword()));
     }
 

@@ -9,7 +9,6 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.services.SchemaAccess;
 import java.time.Duration;
 import java.util.List;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** Simulates a failover that lost every row of a refund that the provider has already paid. */
 public record LostCommits(SchemaAccess schema) {
@@ -50,7 +49,7 @@ public record LostCommits(SchemaAccess schema) {
                     new InMemoryBindingStore(),
                     new FailoverMonitor.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
             watch.check();
-            JdbcClient.create(Invariants.asOwner(schema))
+            TestSql.client(Invariants.asOwner(schema))
                     .sql("UPDATE database_identity SET server = 'restored'")
                     .update();
             watch.adopt(new ProviderControl.AuditInfo("ann", "the replica was behind"), true);
@@ -59,7 +58,7 @@ public record LostCommits(SchemaAccess schema) {
 
     /** Ends the doubt about all refunds. */
     public void endDoubt() {
-        var owner = JdbcClient.create(Invariants.asOwner(schema));
+        var owner = TestSql.client(Invariants.asOwner(schema));
         owner.sql("UPDATE database_identity SET lost_until = NULL, doubt_until = NULL")
                 .update();
         owner.sql("DELETE FROM lost_periods").update();

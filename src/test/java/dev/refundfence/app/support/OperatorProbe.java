@@ -111,7 +111,7 @@ public record OperatorProbe(Stack stack) {
     }
 
     public JdbcClient owner() {
-        return JdbcClient.create(Invariants.asOwner(stack.applicationSchema()));
+        return TestSql.client(Invariants.asOwner(stack.applicationSchema()));
     }
 
     private HttpRequest.Builder request(Operator operator, String path) {

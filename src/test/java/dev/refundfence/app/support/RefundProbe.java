@@ -44,8 +44,8 @@ public final class RefundProbe implements AutoCloseable {
         SchemaAccess schema = stack.applicationSchema();
         this.caller = caller;
         // No pool, because pooled connections would not survive a killed server.
-        owner = JdbcClient.create(Invariants.asOwner(schema));
-        application = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
+        owner = TestSql.client(Invariants.asOwner(schema));
+        application = TestSql.client(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
         stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
                 .setTarget(stack.temporal().address())
                 .build());

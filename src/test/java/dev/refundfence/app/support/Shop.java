@@ -55,7 +55,7 @@ public final class Shop implements AutoCloseable {
         pool = Databases.pool(new DatabaseLogin(access.url(), access.user(), access.password()), "shop", 2);
         ours = JdbcClient.create(pool);
         // The pool has auto-commit off, so updates need their own connection.
-        updates = JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()));
+        updates = TestSql.client(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
                 .baseUrl(stack.ledger().url())
                 .requestInterceptor(

@@ -8,6 +8,7 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.PythonPackages;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Workflows that are started as docs/how-to/start-a-workflow.md says. Their results are compared with the ledger's books. */
@@ -169,7 +169,7 @@ class StartWorkflowIT {
     private void rename(String key, String newKey) {
         var schema = stack.applicationSchema();
         var owner = new DriverManagerDataSource(schema.url(), schema.migrationUser(), schema.migrationPassword());
-        JdbcClient.create(owner)
+        TestSql.client(owner)
                 .sql("UPDATE refund_jobs SET operation_key = ? WHERE caller = ? AND operation_key = ?")
                 .params(newKey, CALLER, key)
                 .update();

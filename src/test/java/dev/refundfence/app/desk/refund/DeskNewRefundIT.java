@@ -10,6 +10,7 @@ import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Asking for refunds at the desk, and a second person's approval, in a real browser. */
@@ -71,7 +71,7 @@ class DeskNewRefundIT {
     /** The cursor behind every refund that exists now. Other tests may have left refunds that wait. */
     private static String cursorOfNow() {
         SchemaAccess access = stack.applicationSchema();
-        return JdbcClient.create(new DriverManagerDataSource(access.url(), access.user(), access.password()))
+        return TestSql.client(new DriverManagerDataSource(access.url(), access.user(), access.password()))
                 .sql("SELECT CONCAT(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)), '-0')")
                 .query(String.class)
                 .single();
