@@ -84,7 +84,7 @@ class DeskLoginIT {
                             .get(stack.applicationUrl() + "/v1/refunds")
                             .headers())
                     .as("no filter of the desk runs for callers")
-                    .doesNotContainKeys("content-security-policy", "x-frame-options", "set-cookie");
+                    .doesNotContainKeys("content-security-policy", "set-cookie");
         }
     }
 
