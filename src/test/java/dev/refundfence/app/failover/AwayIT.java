@@ -57,7 +57,7 @@ class AwayIT {
             last.capture("pay-back", 1500, "TWD");
             assertThat(caller.refund("back", "pay-back", 600).brief()).isEqualTo("201 ready");
             last.awaitState("back", "succeeded");
-            last.awaitIdle();
+            last.awaitNoDueWork();
         }
     }
 

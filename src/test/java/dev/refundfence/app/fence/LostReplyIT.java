@@ -107,7 +107,7 @@ class LostReplyIT {
         assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
         shop.capture("pay-lean", 100, "TWD");
         shop.ledger().inject("lean-1", "webhook_never");
-        shop.awaitIdle();
+        shop.awaitNoDueWork();
 
         new IntakeClient(stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER).refund("lean-1", "pay-lean", 100);
         shop.awaitState("lean-1", "succeeded");

@@ -291,6 +291,14 @@ public final class Shop implements AutoCloseable {
         }
     }
 
+    /** Waits until no refund of any caller is running or due. Other classes' refunds may stay held or pending, whatever ran before. */
+    public void awaitNoDueWork() {
+        awaitZero(
+                "refunds that are running or due",
+                () -> rows(
+                        "refund_jobs WHERE state = 'running' OR (state = 'ready' AND (lane = 'admitted' OR due_at <= UTC_TIMESTAMP(6)))"));
+    }
+
     /** Each as {@code r-1, ready, provider, due in 240 s, reconcile: pending at the provider: pending}. */
     private List<String> firstOpenRefunds() {
         return ours.sql("""

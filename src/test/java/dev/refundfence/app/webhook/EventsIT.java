@@ -41,7 +41,7 @@ public class EventsIT {
     /** The receiver's injected failures must not affect other tests' events. */
     @BeforeEach
     void awaitEarlierEvents() {
-        shop.awaitIdle();
+        shop.awaitNoDueWork();
         shop.awaitZero("events that wait", shop::waitingEvents);
     }
 
