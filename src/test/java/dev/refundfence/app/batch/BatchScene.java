@@ -98,7 +98,9 @@ final class BatchScene implements AutoCloseable {
     }
 
     void awaitPaid(long id, long lines) {
-        awaitZero("lines are unpaid", () -> lines - countRefunds(id, "state = 'succeeded'"));
+        // Counting many refunds five times a second would take the processor from those that are being paid.
+        Duration interval = POLL_INTERVAL.multipliedBy(1 + lines / 2_000);
+        Waits.awaitZero("lines are unpaid", interval, () -> lines - countRefunds(id, "state = 'succeeded'"));
     }
 
     void awaitEnd(long id) {

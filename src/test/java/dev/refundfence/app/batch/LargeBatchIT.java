@@ -39,7 +39,7 @@ class LargeBatchIT {
     private static final int LIMIT = Integer.getInteger("large.limit", 20);
     private static final int WRONG_TO_PAY = Math.min(300, LINES / 10);
     private static final long WRONG_MINOR = 450;
-    private static final Duration HEAP_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration HEAP_INTERVAL = Duration.ofSeconds(30);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
@@ -49,8 +49,10 @@ class LargeBatchIT {
     @Test
     void a_cancel_leaves_nearly_all_keys_to_the_corrected_file() throws Exception {
         String limit = "REFUNDS_PROVIDERS_" + PROVIDER.toUpperCase(Locale.ROOT) + "_REQUESTS_PER_SECOND";
+        // The application runs long enough here to repay the optimising compiler, which other tests switch off.
+        Map<String, String> settings = Map.of(limit, "" + LIMIT, "JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -Xmn192m");
         try (FakeProvider fake = FakeProvider.start(PROVIDER);
-                BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), Map.of(limit, "" + LIMIT))) {
+                BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), settings)) {
             scene = started;
             fake.violate(ContractViolation.IGNORES_KEYS);
             List<String> payments = measure("capturing the payments", () -> scene.capture(PROVIDER, LINES));
