@@ -25,7 +25,7 @@ public record Seal(
         @Nullable String sealedServer) {
 
     private static final String LOCK = "SELECT CASE WHEN sealed_at IS NOT NULL THEN 'SEALED'"
-            + " WHEN sealing_until > UTC_TIMESTAMP(6) THEN 'SEALING' ELSE 'OPEN' END"
+            + " WHEN sealing_until > UTC_TIMESTAMP(6) THEN 'SEALING' ELSE 'OPEN' END, " + Witnesses.SERVER_NAME_SQL
             + " FROM database_seal WHERE id = 1 LOCK IN SHARE MODE";
 
     public enum Phase implements LowerCaseEnum {
@@ -97,10 +97,12 @@ public record Seal(
         sql.data(Seal.class, Treatment.BEGINS_CALL);
     }
 
-    /** Lets the transaction of {@code sql} commit to an open database despite {@link Transactions#setSealInForce}. */
+    /** Lets the transaction of {@code sql} commit to an open database despite {@link Transactions#setSealInForce}, and on any server. */
     public static void allowCheckOfDatabase(DSLContext sql) {
         sql.data(Seal.class, Treatment.CHECKS_DATABASE);
     }
+
+    private record LockedRow(Phase phase, String server) {}
 
     // The shared lock lasts until the COMMIT. Without it, an instance that freezes here could commit after the seal.
     static void requireOpenUntilCommit(DSLContext sql) {
@@ -109,13 +111,21 @@ public record Seal(
             return;
         }
         // Plain JDBC: this runs for every commit, and jOOQ would parse the text each time.
-        Phase phase = sql.connectionResult(connection -> {
+        LockedRow locked = sql.connectionResult(connection -> {
             try (PreparedStatement lock = connection.prepareStatement(LOCK);
                     ResultSet row = lock.executeQuery()) {
-                return row.next() ? Phase.valueOf(row.getString(1)) : Phase.OPEN;
+                return row.next()
+                        ? new LockedRow(Phase.valueOf(row.getString(1)), row.getString(2))
+                        : new LockedRow(Phase.OPEN, Witnesses.serverName(sql));
             }
         });
-        if (phase == Phase.SEALED) {
+        Phase phase = locked.phase();
+        // Example: the address is switched to a replica that lacks the seal, and the move is then called off. A webhook
+        // that the replica had acknowledged would be lost, so no server takes a commit before this process has checked
+        // it.
+        boolean isUnchecked = treatment != Treatment.CHECKS_DATABASE
+                && Transactions.of(sql).hasCheckedAnotherServer(sql, locked.server());
+        if (phase == Phase.SEALED || isUnchecked) {
             Transactions.of(sql).rememberSeal();
             throw new DatabaseSealedException();
         }

@@ -54,6 +54,7 @@ public final class Transactions extends TransactionRunner {
     private final Set<DataSource> pools = ConcurrentHashMap.newKeySet();
     private volatile boolean hasMetSeal;
     private volatile boolean isSealInForce;
+    private volatile @Nullable CheckedServer checkedServer;
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -98,7 +99,7 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
-    /** Whether a transaction has found the database sealed since {@link #replaceConnections}. */
+    /** Whether a transaction has found the database sealed, or reached a server that is not checked, since {@link #replaceConnections}. */
     public boolean hasMetSeal() {
         return hasMetSeal;
     }
@@ -106,6 +107,23 @@ public final class Transactions extends TransactionRunner {
     /** While this is set, this process treats every server as sealed, because its address may lead to a copy that lacks the seal. */
     public void setSealInForce(boolean isInForce) {
         isSealInForce = isInForce;
+    }
+
+    /** A database server, and the id of its replication group, which is null unless we trust its elections. */
+    public record CheckedServer(String name, @Nullable String group) {}
+
+    /** From now on this process commits only on that server or in its group, because any other may be a copy that lacks a seal. */
+    public void setCheckedServer(CheckedServer server) {
+        checkedServer = server;
+    }
+
+    /** Whether this process's last check of the database was on another server, outside this one's group. False before its first check. */
+    public boolean hasCheckedAnotherServer(DSLContext sql, String server) {
+        CheckedServer checked = checkedServer;
+        return checked != null
+                && !checked.name().equals(server)
+                && (checked.group() == null
+                        || !checked.group().equals(ReplicationGroup.read(sql).id()));
     }
 
     boolean isSealInForce() {

@@ -133,6 +133,11 @@ public final class Witnesses {
         }
     }
 
+    /** The {@link #SERVER_NAME_SQL} of the server on which {@code sql} runs. */
+    public static String serverName(DSLContext sql) {
+        return "" + sql.fetchValue("SELECT " + SERVER_NAME_SQL);
+    }
+
     /** The key of this process's row in {@code heartbeats}. */
     public String instance() {
         return instance;

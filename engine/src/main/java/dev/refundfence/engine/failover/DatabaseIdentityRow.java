@@ -50,9 +50,9 @@ final class DatabaseIdentityRow {
 
     final DatabaseIdentityRecord row;
     final String server;
+    final @Nullable String group;
 
     private final DSLContext sql;
-    private final @Nullable String group;
 
     private DatabaseIdentityRow(DSLContext sql, String server, @Nullable String group, DatabaseIdentityRecord row) {
         this.sql = sql;
@@ -100,7 +100,7 @@ final class DatabaseIdentityRow {
     }
 
     static String server(DSLContext sql) {
-        return "" + sql.fetchValue("SELECT " + Witnesses.SERVER_NAME_SQL);
+        return Witnesses.serverName(sql);
     }
 
     /** A sign that commits may be lost, in words for the log, and the instances whose commits they would be. */
@@ -168,6 +168,12 @@ final class DatabaseIdentityRow {
         return !isOnRecordedServer() && row.getServer().equals(owner.server());
     }
 
+    /** Whether this is a copy on another server, and Temporal's record shows a seal that it lacks, whether that still stands or not. */
+    boolean isCopyFromBeforeSealOf(NamespaceBinding owner) {
+        return !isOnRecordedServer()
+                && (owner.seal() != null || (owner.epoch() == row.getEpoch() && owner.moves() > row.getMoves()));
+    }
+
     /**
      * Looks for a loss of commits: another server, or a missing commit that this process or Temporal remembers. Returns
      * null if there is no sign of one. {@code owner} is Temporal's record, and null if there is none.
@@ -189,6 +195,9 @@ final class DatabaseIdentityRow {
         if (!heartbeat.areTransitionsStoredOrLossAccepted(sql, row.getEpoch())
                 || !sql.fetchExists(DATABASE_IDENTITY, witnesses.noCommitIsLost())) {
             return new PossibleLoss("it lacks a commit that this instance has made", self);
+        }
+        if (owner != null && owner.isSealVoid() && owner.epoch() == row.getEpoch()) {
+            return new PossibleLoss("a restored copy has been opened beside it", self);
         }
         boolean lacksCommitKnownToTemporal = owner != null
                 && (owner.epoch() > row.getEpoch() || (owner.epoch() == row.getEpoch() && !containsHeartbeatOf(owner)));

@@ -112,7 +112,7 @@ public final class FailoverMonitor {
         SEALED,
         /** The database is sealed, but Temporal does not hold its token: this is the old server after a move, or a backup. */
         SEAL_USED,
-        /** This is a copy from before a seal, which this process has seen, or finds in Temporal as it starts. It must stop. */
+        /** This is a copy from before a seal, which this process has seen, or finds in Temporal. It must stop. */
         SEAL_MISSING,
         /**
          * The server has changed without a seal, and no instance misses a commit so far. Nothing is sent until an operator adopts the
@@ -157,7 +157,7 @@ public final class FailoverMonitor {
 
     /**
      * Looks for lost commits, writes a heartbeat to the database and to Temporal, and renews the time for which this process may send. If
-     * Temporal is unavailable, this still checks the database, and then throws without renewing that time.
+     * Temporal is unavailable, this still checks the database unless its server has changed, and then throws without renewing that time.
      */
     public synchronized CheckResult check() {
         long started = System.nanoTime();
@@ -309,15 +309,14 @@ public final class FailoverMonitor {
             return TransactionResult.commit(
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
-        // A process that is starting, or has seen the seal, has acknowledged nothing on a copy without the seal. So it
-        // stops, and the move can be called off. Any other process may have, so it challenges Temporal's record, which
-        // voids the seal.
+        // No process has acknowledged anything on a copy without the seal. So it stops, and the move can be called off.
         boolean startsOnCopy = lastBinding == null
                 && owner != null
                 && owner.seal() != null
                 && !owner.challenged()
                 && identity.isCopyOf(owner);
         if (startsOnCopy
+                || wasLedToCopyWithoutSeal(sql, identity)
                 || (sealedAt != null && !sql.fetchExists(DATABASE_SEAL, DATABASE_SEAL.UNSEALED_AT.ge(sealedAt)))) {
             return TransactionResult.rollBack(
                     new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others, false));
@@ -349,6 +348,8 @@ public final class FailoverMonitor {
                 && !owner.challenged()
                 && !identity.containsHeartbeatOf(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
+        var checked = new Transactions.CheckedServer(identity.server, identity.group);
+        Transactions.afterCommit(sql, () -> transactions.setCheckedServer(checked));
         if (identity.state() != State.ON_ANOTHER_SERVER) {
             others.markSilentInstancesGone(sql);
         }
@@ -357,6 +358,17 @@ public final class FailoverMonitor {
                 nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal),
                 owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
+    }
+
+    // Temporal is read anew, because the seal may be younger than the check's first reading. If Temporal is
+    // unavailable,
+    // the check fails, and the new server takes no commit yet.
+    private boolean wasLedToCopyWithoutSeal(DSLContext sql, DatabaseIdentityRow identity) {
+        if (!transactions.hasCheckedAnotherServer(sql, identity.server)) {
+            return false;
+        }
+        NamespaceBinding owner = bindingStore.read().owner();
+        return owner != null && identity.isCopyFromBeforeSealOf(owner);
     }
 
     // Looks for no loss, because another server and a long time without heartbeats are what a seal is for.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
  *     An instance of the recorded database must answer with a new heartbeat before it sends again
  * @param seal the token with which that database is sealed or being sealed for a planned move; null if there is none
- * @param moves how often the database has changed its server without a loss of commits
+ * @param moves how often the database was unsealed, or has changed its server without a seal, and lost no commit
  */
 public record NamespaceBinding(
         String tables,
@@ -60,6 +60,14 @@ public record NamespaceBinding(
     NamespaceBinding withChallenge(long knownTransfers) {
         return new NamespaceBinding(
                 tables, server, epoch, instance, beat, Math.max(transfers, knownTransfers), true, seal, moves);
+    }
+
+    /**
+     * Whether a restored copy may have acknowledged requests and webhooks since the seal. No answer lifts such a challenge: every database
+     * needs an adoption, even one that was unsealed first.
+     */
+    boolean isSealVoid() {
+        return challenged && seal != null;
     }
 
     NamespaceBinding withSeal(String token) {

@@ -227,13 +227,14 @@ public final class PlannedMove {
         return Objects.requireNonNull(seal.sealedAt());
     }
 
-    // This database is about to acknowledge requests and webhooks, which every other copy will lack.
+    // This database is about to acknowledge requests and webhooks, which every other copy will lack. Another
+    // operator may just have unsealed one of those, so the token goes back into the record if it has left.
     private void voidSealInTemporal(NamespaceBinding ours) {
         NamespaceBinding.VersionedBinding entry = monitor.bindingStore.read();
         NamespaceBinding owner = entry.owner();
+        String token = Objects.requireNonNull(ours.seal());
         if (owner != null
-                && Objects.equals(owner.seal(), ours.seal())
-                && !monitor.bindingStore.replace(entry, owner.withChallenge(0))) {
+                && !monitor.bindingStore.replace(entry, owner.withChallenge(0).withSeal(token))) {
             throw new MoveRefusedException("Temporal's record of the database has just changed: repeat this");
         }
     }
@@ -249,7 +250,7 @@ public final class PlannedMove {
                     + " unsealed and used since" + ADOPT_INSTEAD);
         }
         NamespaceBinding owner = Objects.requireNonNull(found.owner());
-        if (owner.challenged()) {
+        if (owner.isSealVoid()) {
             throw new MoveRefusedException(
                     "since the seal, instances have run on a copy that was not sealed, and this server"
                             + " lacks what they acknowledged there. Stop that copy. Then unseal this server as restored, and follow"
@@ -282,9 +283,9 @@ public final class PlannedMove {
         Instant now = DatabaseClock.read(sql);
         Instant unsealedAt = now.isBefore(sealedAt) ? sealedAt : now;
         if (destination != Destination.RESTORED) {
-            if (identity.recordPresentServer()) {
-                identity.row.setMoves(identity.row.getMoves() + 1);
-            }
+            identity.recordPresentServer();
+            // A move that is called off counts too, so that a copy from before its seal can still be told.
+            identity.row.setMoves(identity.row.getMoves() + 1);
             identity.renewHeartbeatsAfterSeal();
         } else if (identity.state() != State.UNADOPTED) {
             identity.recordLossAndStopSends(new PossibleLoss("it is restored", Set.of()), monitor.settings.lease());

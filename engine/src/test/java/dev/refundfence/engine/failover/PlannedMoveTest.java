@@ -133,7 +133,7 @@ class PlannedMoveTest {
         assertThat(owner().epoch())
                 .as("a new epoch would stop batches and open gaps")
                 .isZero();
-        assertThat(owner().moves()).isEqualTo(isMoved ? 1 : 0);
+        assertThat(owner().moves()).isEqualTo(1);
         assertThat(move.unseal(NEW_SERVER, ADA)).as("a repeated command").isEqualTo(unsealed);
     }
 
@@ -440,12 +440,86 @@ class PlannedMoveTest {
         assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
     }
 
-    @Test
-    void move_is_not_called_off_after_an_instance_that_missed_the_seal_has_run_on_a_copy_without_it() {
+    /** An instance whose last check was on the old server, before the sealing. */
+    private FailoverMonitor instanceThatMissesTheSeal() {
         FailoverMonitor unaware = anotherInstance();
         unaware.check();
+        unaware.transactions.setCheckedServer(new Transactions.CheckedServer("the old server", null));
+        return unaware;
+    }
+
+    private static int write(FailoverMonitor instance) {
+        return instance.transactions.write(sql -> sql.execute("UPDATE payments SET marked_disputed = FALSE"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void instance_that_has_missed_the_seal_never_writes_to_a_copy_without_it(boolean isCalledOffFirst) {
+        FailoverMonitor unaware = instanceThatMissesTheSeal();
         Runnable goBack = switchToCopyWithoutSeal();
-        assertThat(unaware.check().state()).isEqualTo(UNADOPTED);
+        assertThatThrownBy(() -> write(unaware)).isInstanceOf(DatabaseSealedException.class);
+        temporal.isAway = true;
+        assertThatThrownBy(unaware::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
+        assertThatThrownBy(() -> write(unaware)).isInstanceOf(DatabaseSealedException.class);
+        temporal.isAway = false;
+        if (isCalledOffFirst) {
+            Runnable toCopy = backUp();
+            goBack.run();
+            move.unseal(SAME_SERVER, ADA);
+            toCopy.run();
+        }
+
+        assertThat(unaware.check().state()).isEqualTo(SEAL_MISSING);
+
+        assertThatThrownBy(() -> write(unaware)).isInstanceOf(DatabaseSealedException.class);
+        assertThat(owner().challenged()).as("the seal is void").isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void instance_writes_again_after_its_check_of_the_server_of_a_move_or_a_failover(boolean isPlanned) {
+        FailoverMonitor unaware = instanceThatMissesTheSeal();
+        if (isPlanned) {
+            seal();
+            copyToNewServer();
+            move.unseal(NEW_SERVER, ADA);
+        } else {
+            copyToNewServer();
+        }
+        store.payment();
+
+        assertThat(unaware.check().state()).isEqualTo(isPlanned ? INTACT : UNADOPTED);
+
+        assertThat(write(unaware)).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void database_needs_an_adoption_if_a_copy_is_unsealed_as_restored_during_or_after_its_unsealing(boolean isDuring) {
+        seal();
+        Runnable toCopy = backUp();
+        if (isDuring) {
+            // Stops just after its second commit, which opens the database.
+            Paused.dyingAfter(3, () -> move.unseal(SAME_SERVER, ADA).seal().phase() == Phase.OPEN);
+        } else {
+            move.unseal(SAME_SERVER, ADA);
+        }
+        Runnable toDatabase = backUp();
+        toCopy.run();
+        new PlannedMove(anotherInstance()).unseal(RESTORED, ADA);
+        toDatabase.run();
+
+        assertThat(monitor.check().state()).isEqualTo(UNADOPTED);
+
+        monitor.adopt(ADA, true);
+        assertThat(monitor.check().state()).isEqualTo(INTACT);
+    }
+
+    @Test
+    void move_is_not_called_off_after_an_instance_has_run_on_a_copy_that_is_marked_as_restored() {
+        Runnable goBack = switchToCopyWithoutSeal();
+        store.asOwner("UPDATE database_identity SET server = 'restored'");
+        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
         goBack.run();
         FailoverMonitor restarted = anotherInstance();
 

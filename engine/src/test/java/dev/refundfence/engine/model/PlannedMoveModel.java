@@ -7,8 +7,8 @@ import java.util.Set;
  * (docs/explanation/failover.md). The provider ignores keys. Server 0 is the old one, and server 1 its copy. Every other way to go on is an
  * adoption, which {@link FailoverModel} has.
  *
- * <p>Webhooks and requests that a server acknowledges without a lease are not modelled. {@code PlannedMoveTest} and {@code
- * UnannouncedMoveTest} cover the rules that protect those. These rules only refuse more, so the model allows every move that the code does.
+ * <p>Webhooks and requests need no lease. They are modelled only where a copy acknowledges one after the seal. {@code PlannedMoveTest} and
+ * {@code UnannouncedMoveTest} cover the other rules that protect them. Those only refuse more, so the model allows every move that the code does.
  */
 record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State> {
 
@@ -24,6 +24,14 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
         ONE_SERVER_USES_TOKEN,
         /** The token leaves Temporal before the next send, so that a backup cannot be unsealed on the server that has used it. */
         TOKEN_LEAVES_TEMPORAL,
+        /** An instance commits only on a server that it has checked against Temporal. */
+        ONLY_CHECKED_SERVER_COMMITS,
+        /** Temporal counts each unsealing, so that this check knows a copy without the seal after the token has left. */
+        UNSEALING_IS_COUNTED,
+        /** Unsealing a copy as restored voids the seal in Temporal, even if the token has left. */
+        RESTORED_COPY_VOIDS_SEAL,
+        /** A check that finds the seal void asks for an adoption, even on a database that is unsealed already. */
+        VOID_SEAL_NEEDS_ADOPTION,
         /** A copy that has a commit has all earlier ones. This is an assumption. */
         COPY_KEEPS_ORDER,
         /** Without a seal, each instance looks for its commits on the new server. */
@@ -72,6 +80,11 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
         boolean instanceHasDied;
         int paid;
         boolean cancelConfirmed;
+        boolean isSealVoid;
+        /** Whether a copy that is not the database has acknowledged a webhook. */
+        boolean copyHasWebhook;
+        /** Whether a check has let the database go on without that webhook. */
+        boolean webhookIsLost;
 
         void code(Codec codec) {
             servers[0].code(codec);
@@ -82,6 +95,9 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
             instanceHasDied = codec.flag(instanceHasDied);
             paid = codec.bits(paid, 2);
             cancelConfirmed = codec.flag(cancelConfirmed);
+            isSealVoid = codec.flag(isSealVoid);
+            copyHasWebhook = codec.flag(copyHasWebhook);
+            webhookIsLost = codec.flag(webhookIsLost);
         }
     }
 
@@ -112,6 +128,9 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
             work(state, server, choices);
             unseal(state, server, choices);
         }
+        if (state.wasSealed && !state.copyHasWebhook) {
+            acknowledgeOnCopy(state, choices);
+        }
         if (!state.servers[1].isTrusted) {
             copy(choices);
             if (!state.wasSealed) {
@@ -140,12 +159,26 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
             choices.step(() -> name(at) + " may send", next -> next.servers[at].uncommitted = Row.SENT);
             choices.step(() -> name(at) + " may cancel", next -> next.servers[at].uncommitted = Row.CANCELLED);
         }
-        if (!server.hasLease) {
+        if (!state.isSealVoid || !rules.contains(Rule.VOID_SEAL_NEEDS_ADOPTION)) {
             choices.step(() -> "an instance checks " + name(at), next -> {
+                next.webhookIsLost |= next.copyHasWebhook;
                 next.servers[at].hasLease = true;
                 next.temporalHasToken &= !rules.contains(Rule.TOKEN_LEAVES_TEMPORAL);
             });
         }
+    }
+
+    private void acknowledgeOnCopy(State state, Choices<State> choices) {
+        boolean passesCheck = !state.temporalHasToken && !rules.contains(Rule.UNSEALING_IS_COUNTED);
+        if (passesCheck || !rules.contains(Rule.ONLY_CHECKED_SERVER_COMMITS)) {
+            choices.step(
+                    () -> "an instance that has missed the seal acknowledges a webhook on a copy without it",
+                    next -> next.copyHasWebhook = true);
+        }
+        choices.step(() -> "a copy is unsealed as restored, and acknowledges a webhook", next -> {
+            next.copyHasWebhook = true;
+            next.isSealVoid = next.temporalHasToken || rules.contains(Rule.RESTORED_COPY_VOIDS_SEAL);
+        });
     }
 
     private void seal(State state, Choices<State> choices) {
@@ -219,6 +252,9 @@ record PlannedMoveModel(Set<Rule> rules) implements Model<PlannedMoveModel.State
     public Violation check(State state) {
         if (state.paid > 1) {
             return Violation.MONEY_TWICE;
+        }
+        if (state.webhookIsLost) {
+            return Violation.EVIDENCE_LOST;
         }
         return state.paid > 0 && state.cancelConfirmed ? Violation.CLOSED_WRONG : Violation.NONE;
     }

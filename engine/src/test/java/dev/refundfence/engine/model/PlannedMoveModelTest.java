@@ -16,7 +16,7 @@ class PlannedMoveModelTest {
     }
 
     @Test
-    void with_every_rule_nothing_is_paid_twice_or_after_its_cancel() {
+    void with_every_rule_nothing_is_paid_twice_or_after_its_cancel_and_no_webhook_is_lost() {
         SearchResult result = search(EnumSet.allOf(Rule.class));
 
         assertThat(result.exhausted()).as(result::describe).isTrue();
