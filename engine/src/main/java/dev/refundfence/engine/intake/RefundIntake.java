@@ -392,17 +392,16 @@ public final class RefundIntake {
      * Whether a request that would be refused for the balance may repeat one that a database failover has lost. The lost
      * refund may have been paid, and now lower the balance as somebody else's refund. Refusing would
      * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
+     *
+     * <p>The payment's other refunds prove nothing. For example, a lost send has paid 30.00 of 100.00, and a new request has since reserved
+     * all 100.00. Or an older refund of 100.00 had failed, and that is lost too.
      */
     private static boolean mayRepeatRequestLostInFailover(
             LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
-        // A line has fitted at its check, so it is looked up even if newer refunds have taken its room.
-        if (batch != null && batch.terms().mayHaveRunBeforeFailover()) {
-            return true;
-        }
-        PaymentsRecord row = payment.row();
-        return row.getReservedMinor() + row.getRefundedMinor() + amountMinor <= row.getCapturedMinor()
-                && operator == null
-                && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt);
+        return (batch != null && batch.terms().mayHaveRunBeforeFailover())
+                || (operator == null
+                        && amountMinor <= payment.row().getCapturedMinor()
+                        && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt));
     }
 
     /** A request with its amount. {@code refusalOfAll}: why "all" has no amount; the request then has the captured one, for its record. */
@@ -458,6 +457,7 @@ public final class RefundIntake {
         }
         boolean hasSeenOtherBalance =
                 request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor());
+        boolean isOnlyLookedUp = false;
         RefusalCode refusal = resolved.refusalOfAll();
         if (refusal == null) {
             refusal = hasSeenOtherBalance
@@ -469,6 +469,7 @@ public final class RefundIntake {
             if (refusal != null
                     && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch)) {
                 refusal = null;
+                isOnlyLookedUp = hasSeenOtherBalance || haveOtherRefundsTakenRoom(payment.row(), request);
             }
         }
         if (refusal == null
@@ -518,14 +519,14 @@ public final class RefundIntake {
             Holds.requireApproval(row, operator);
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (batch == null && !hasSeenOtherBalance) {
+        } else if (batch == null && !isOnlyLookedUp) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
             Holds.requestSendApproval(payment, row);
         }
-        if (hasSeenOtherBalance) {
+        if (isOnlyLookedUp) {
             row = cancelUnlessPaid(sql, row);
         }
 
@@ -539,8 +540,15 @@ public final class RefundIntake {
                 : TransactionResult.rollBack(overLimit);
     }
 
+    private static boolean haveOtherRefundsTakenRoom(PaymentsRecord payment, ValidRefundRequest request) {
+        return payment.getReservedMinor()
+                        + payment.getRefundedMinor()
+                        + request.amount().minor()
+                > payment.getCapturedMinor();
+    }
+
     /**
-     * After a failover, a request that has seen another balance may be one whose lost send has changed that balance. Its refund is never
+     * After a failover, a request that has seen another balance, or finds no room, may have been paid by a lost send. Its refund is never
      * sent, but is looked up and then cancelled. Returns the changed row.
      */
     private static RefundJobsRecord cancelUnlessPaid(DSLContext sql, RefundJobsRecord row) {

@@ -336,6 +336,11 @@ final class MoneyJudge {
         if (balance == request.seenCents && !request.didNotFit && !request.isForAll) {
             violations.add("M15 a request is refused although it has seen the true balance", request.key);
         }
+        requireUnpaid(request);
+    }
+
+    /** The request is refused for another balance than the seen one, or for too little. */
+    void requireUnpaid(Request request) {
         if (!truth.sentFor(request).isEmpty()) {
             broken("M15 a request that was paid is refused for its balance", request.key);
         }

@@ -279,6 +279,7 @@ final class Shop {
             judge.refused(request, product.plan());
         }
         if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
+            judge.requireUnpaid(request);
             request.wasTooLarge = true;
             judge.tooLarge(request);
         }
