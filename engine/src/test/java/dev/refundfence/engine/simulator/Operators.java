@@ -257,20 +257,11 @@ final class Operators {
         for (Listed other : counted) {
             List<Payout> matched = match(other, unmatched);
             if (other.id() == outflow.id()) {
-                return matched.isEmpty() && isRiseOfTrueTotal(payment, outflow, counted) ? unmatched : matched;
+                return matched;
             }
             unmatched.removeAll(matched);
         }
         return List.of();
-    }
-
-    /** For example, a refund of 70.00 is listed as rises of 30.00 and 40.00. Each would come back at once if it were dismissed. */
-    private boolean isRiseOfTrueTotal(int payment, Listed outflow, List<Listed> counted) {
-        long refunded = truth.payoutsOf(payment, payout -> payout.isLive() && payout.isRefund()).stream()
-                .mapToLong(payout -> payout.cents)
-                .sum();
-        return outflow.reference().startsWith("difference-")
-                && counted.stream().mapToLong(Listed::cents).sum() == refunded;
     }
 
     /**
