@@ -7,6 +7,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -39,5 +40,10 @@ public record PaymentReadQuota(Transactions transactions) {
             row.update();
             return Optional.of(wait).filter(any -> fits);
         });
+    }
+
+    /** Counts an HTTP request that was made without a reservation, so that later queries wait for it. */
+    public void countMadeRequest(String provider, double requestsPerSecond) {
+        var unused = reserve(provider, requestsPerSecond, 1, ChronoUnit.FOREVER.getDuration());
     }
 }

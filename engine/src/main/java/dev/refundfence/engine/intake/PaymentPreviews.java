@@ -126,7 +126,7 @@ public final class PaymentPreviews {
 
     private Shown find(ProviderRef ref) {
         try {
-            return new Shown(registrations.findAtProvider(ref), null);
+            return new Shown(registrations.findAtProvider(ref, SHARE_OF_RATE_LIMIT), null);
         } catch (RefusedException refused) {
             return new Shown(null, refused.toAnswer());
         }

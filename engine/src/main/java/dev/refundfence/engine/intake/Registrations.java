@@ -366,7 +366,7 @@ public final class Registrations {
     }
 
     private @Nullable FoundPayment findWithinReadQuota(ValidPaymentRequest.ProviderRef ref) {
-        return withinReadQuota(ref.provider(), 1, () -> Optional.ofNullable(findAtProvider(ref)))
+        return withinReadQuota(ref.provider(), 1, () -> Optional.ofNullable(findAtProvider(ref, SHARE_OF_RATE_LIMIT)))
                 .orElse(null);
     }
 
@@ -429,9 +429,9 @@ public final class Registrations {
         }
     }
 
-    /** Asks the provider, for which the quota must be reserved. Null if the provider finds no payment by its id alone. */
+    /** Asks the provider, after one request was reserved in that share of the rate limit. Null if the provider finds no payment by its id alone. */
     @Nullable
-    FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref) {
+    FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref, double share) {
         FoundPayment found;
         try {
             found = requireGateway(ref).findPayment(ref.providerPaymentId());
@@ -445,6 +445,10 @@ public final class Registrations {
         }
         if (found != null && found.captured().minor() == 0) {
             throw refusalOfUnpaidPayment();
+        }
+        // Unless the payment has no refunds, the adapter may have listed them with a second request.
+        if (found != null && !Objects.equals(found.refundedMinor(), 0L)) {
+            readQuota.countMadeRequest(ref.provider(), share * currentRateLimit(ref.provider()));
         }
         return found;
     }
@@ -476,9 +480,8 @@ public final class Registrations {
         if (controls.lockOutLeft(providerName).isPositive()) {
             return false;
         }
-        ProviderControls.ProviderControl control = controls.get(providerName);
-        double limit = control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
-        Optional<Duration> wait = readQuota.reserve(providerName, share * limit, requests, MAX_RATE_LIMIT_WAIT);
+        Optional<Duration> wait =
+                readQuota.reserve(providerName, share * currentRateLimit(providerName), requests, MAX_RATE_LIMIT_WAIT);
         try {
             Thread.sleep(wait.orElse(Duration.ZERO));
             return wait.isPresent();
@@ -486,6 +489,12 @@ public final class Registrations {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** In requests a second. */
+    private double currentRateLimit(String providerName) {
+        ProviderControls.ProviderControl control = controls.get(providerName);
+        return control.slowdown().rate(Objects.requireNonNull(providers.requestsPerSecond(control)));
     }
 
     static RefusedException refusalOfUnpaidPayment() {

@@ -7,12 +7,17 @@ import static dev.refundfence.engine.batch.BatchFixture.ANN;
 import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.schema.Tables;
 import dev.refundfence.engine.types.BatchState;
@@ -24,6 +29,7 @@ import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -111,6 +117,23 @@ class BatchReadsTest {
                         tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid"),
                         tuple(LineVerdict.READY, null));
         assertThat(requests).hasSize(4);
+    }
+
+    @Test
+    void the_list_of_a_payments_refunds_counts_against_the_quota() {
+        new ProviderControls(shop.store.transactions)
+                .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
+        askProvider();
+        refunded.put("debit-1", 500L);
+        Instant before = shop.store.transactions.read(DatabaseClock::read);
+
+        shop.checked(ANN, tickets(1));
+
+        // The check has half of the limit, so each request takes two seconds of the quota.
+        assertThat(shop.store.transactions.<Instant>read(sql -> sql.fetchSingle(
+                                PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(LEDGER + "/reads"))
+                        .getPermitsUsedUntil()))
+                .isAfter(before.plusSeconds(3));
     }
 
     @Test
