@@ -6,10 +6,6 @@ import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.Batch;
 import dev.refundfence.client.BatchClient;
 import dev.refundfence.client.HttpRefundClient;
-import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -26,7 +22,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The packaged application with fake providers that send webhooks, and a caller who uploads batches of tickets at 45.00 EUR. */
@@ -47,10 +42,6 @@ final class BatchScene implements AutoCloseable {
 
     /** {@code settings} replace those of {@link FakeProvider#environment}. */
     BatchScene(Path folder, Map<String, FakeProvider> fakes, Map<String, String> settings) {
-        this(folder, fakes, settings, true);
-    }
-
-    BatchScene(Path folder, Map<String, FakeProvider> fakes, Map<String, String> settings, boolean withWebhooks) {
         this.folder = folder;
         this.fakes = fakes;
         StackPlan plan = StackPlan.temporary(folder).withoutLedger();
@@ -58,10 +49,7 @@ final class BatchScene implements AutoCloseable {
             plan = plan.with(fake.getValue().environment(fake.getKey()));
         }
         stack = Stack.start(Progress.printingTo(System.out), plan.with(settings), DatabaseStartup::migrate);
-        if (withWebhooks) {
-            fakes.forEach(
-                    (name, fake) -> fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name)));
-        }
+        fakes.forEach((name, fake) -> fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name)));
         batches = new HttpRefundClient(
                         URI.create(stack.applicationUrl()),
                         stack.caller().caller(),
@@ -97,14 +85,6 @@ final class BatchScene implements AutoCloseable {
                 "lines are unchecked",
                 () -> number("SELECT line_count - checked_lines + (state = 'checking') FROM batches WHERE id = " + id));
         return status(id);
-    }
-
-    /** Changes the provider's rate limit while the application runs, as an operator would. */
-    void limit(String provider, double requestsPerSecond) {
-        var schema = stack.applicationSchema();
-        var source = new DriverManagerDataSource(schema.url(), schema.user(), schema.password());
-        new ProviderControls(new Transactions(source))
-                .change(provider, new Change(null, requestsPerSecond, null), new AuditInfo("alice", "a large batch"));
     }
 
     void start(Batch preview) {

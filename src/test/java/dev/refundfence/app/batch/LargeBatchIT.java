@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A file of 100,000 tickets says 4.50 for 45.00, and is cancelled after 300 refunds. The corrected file has the same keys in reverse order.
  * It is checked in full, but paying it all would take hours, so by default it is cancelled after 1,000 refunds. Seconds and memory are
- * printed, and not judged. Money is counted at a Stripe that ignores idempotency keys. It sends no webhooks, to save the processor; the
- * benchmark of a whole day has them.
+ * printed, and not judged. Money is counted at a provider that ignores idempotency keys.
  */
 @Tag("service")
 @Tag("long")
@@ -34,12 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeBatchIT {
     private static final int LINES = Integer.getInteger("large.lines", 100_000);
     private static final int CORRECTED_TO_PAY = Integer.getInteger("large.pay", 1_000);
-    private static final String PROVIDER = "stripe";
-    // The limits are in requests a second. A line takes one request for its check, and two for its payout.
-    private static final int USUAL_LIMIT = 25;
-    private static final int CORRECTED_LIMIT = Integer.getInteger("large.limit", USUAL_LIMIT);
-    // At the usual limit, each check would take more than an hour.
-    private static final int CHECK_LIMIT = 2_000;
+    // Adyen's payments cannot be read, so no rate limit slows the check down.
+    private static final String PROVIDER = System.getProperty("large.provider", "adyen");
+    // In requests a second.
+    private static final int LIMIT = Integer.getInteger("large.limit", 20);
     private static final int WRONG_TO_PAY = Math.min(300, LINES / 10);
     private static final long WRONG_MINOR = 450;
     private static final Duration HEAP_INTERVAL = Duration.ofSeconds(30);
@@ -51,22 +48,22 @@ class LargeBatchIT {
 
     @Test
     void a_cancel_leaves_nearly_all_keys_to_the_corrected_file() throws Exception {
-        Map<String, String> settings = Map.of(
-                "REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "" + CORRECTED_LIMIT,
-                "REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "8s",
+        String prefix = "REFUNDS_PROVIDERS_" + PROVIDER.toUpperCase(Locale.ROOT);
+        Map<String, String> settings = Map.ofEntries(
+                Map.entry(prefix + "_REQUESTS_PER_SECOND", "" + LIMIT),
+                // Other tests poll a pending refund twice a second, which here would crowd out its webhook.
+                Map.entry(prefix + "_CONTRACT_POLLING", "10m"),
                 // The application runs long enough to repay the optimising compiler, which other tests switch off.
-                "JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -Xmn192m");
+                Map.entry("JAVA_TOOL_OPTIONS", "-XX:+UseSerialGC -Xmn192m"));
         try (FakeProvider fake = FakeProvider.start(PROVIDER);
-                BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), settings, false)) {
+                BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), settings)) {
             scene = started;
             fake.violate(ContractViolation.IGNORES_KEYS);
             List<String> payments = measure("capturing the payments", () -> scene.capture(PROVIDER, LINES));
 
-            scene.limit(PROVIDER, CHECK_LIMIT);
             Batch wrong = measure(
                     "checking the wrong file", () -> scene.uploadAndAwaitPreview(PROVIDER, payments, WRONG_MINOR));
             assertThat(payableLines(wrong)).isEqualTo(LINES);
-            scene.limit(PROVIDER, USUAL_LIMIT);
             measure("paying " + WRONG_TO_PAY + " of its lines", () -> startAndPay(wrong, WRONG_TO_PAY));
             Batch cancelled = measure("its cancel, until the batch has ended", () -> cancel(wrong));
             long paidWrongly = cancelled.linesByOutcome().get("paid");
@@ -77,9 +74,8 @@ class LargeBatchIT {
             long stopped = scene.countRefunds(wrong.id(), "failure_code = 'batch_cancelled'");
             assertThat(cancelled.linesByOutcome()).containsEntry("cancelled", LINES - paidWrongly - stopped);
             // Only the few seconds of lines that are queued.
-            assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(5 * USUAL_LIMIT);
+            assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(Math.max(20, 5 * LIMIT));
 
-            scene.limit(PROVIDER, CHECK_LIMIT);
             Batch corrected = measure(
                     "checking the corrected file",
                     () -> scene.uploadAndAwaitPreview(PROVIDER, payments.reversed(), TICKET_MINOR));
@@ -87,7 +83,6 @@ class LargeBatchIT {
             long payable = payableLines(corrected);
             assertThat(payable).isBetween(LINES - usedKeys, LINES - paidWrongly);
             long toPay = Math.min(CORRECTED_TO_PAY, payable);
-            scene.limit(PROVIDER, CORRECTED_LIMIT);
             measure("paying " + toPay + " of its lines", () -> startAndPay(corrected, toPay));
             if (toPay < payable) {
                 measure("its cancel, until the batch has ended", () -> cancel(corrected));
