@@ -24,7 +24,7 @@ def call(method, path, key=None, body=None):
     """Repeats the request, with the same key and a new signature, until the service answers."""
     data = json.dumps(body).encode() if body else None
     while True:
-        headers = {"Content-Type": "application/json", "Idempotency-Key": key} if body else {}
+        headers = {"Content-Type": "application/json", "Idempotency-Key": key, "Prefer": "wait=5"} if body else {}
         request = SimpleNamespace(method=method, url=os.environ["REFUND_FENCE_URL"] + path, headers=headers)
         HTTPMessageSigner(signature_algorithm=algorithms.HMAC_SHA256, key_resolver=Secret()).sign(
             request,

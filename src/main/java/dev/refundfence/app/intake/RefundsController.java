@@ -2,6 +2,7 @@ package dev.refundfence.app.intake;
 
 import static dev.refundfence.http.IdempotencyKeyCheck.IDEMPOTENCY_KEY;
 
+import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -26,11 +27,15 @@ import dev.refundfence.sql.SeenNonces;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.headers.Header;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Pattern;
 import java.security.Principal;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -54,31 +59,39 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and never waits for Temporal
- * or for the refund to be sent. A background loop starts the workflow.
+ * The refund API. Requests are idempotent, and a caller sees only its own refunds. A request is only stored, and a background loop
+ * starts the workflow. With {@code Prefer: wait}, the response then waits for the provider's first answer.
  */
 @RestController
 @RequestMapping("/v1/refunds")
 @PreAuthorize("hasRole('CALLER')")
 class RefundsController {
 
+    private static final String WAIT_WANTED =
+            "With wait=N, the response waits up to N seconds for the provider's first answer."
+                    + " Without an answer, it shows the refund as it was accepted. Any other preference is ignored.";
+    private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
+
     private final RefundRequests requests;
     private final Cancellations cancellations;
     private final RefundQueries refunds;
     private final RefundSearch search;
     private final QueuePositions queuePositions;
+    private final WaitingRequests waiting;
 
     RefundsController(
             RefundRequests requests,
             Cancellations cancellations,
             RefundQueries refunds,
             RefundSearch search,
-            QueuePositions queuePositions) {
+            QueuePositions queuePositions,
+            WaitingRequests waiting) {
         this.requests = requests;
         this.cancellations = cancellations;
         this.refunds = refunds;
         this.search = search;
         this.queuePositions = queuePositions;
+        this.waiting = waiting;
     }
 
     /**
@@ -117,13 +130,33 @@ class RefundsController {
      */
     @PostMapping
     @Operation(operationId = "requestRefund", summary = "Request a refund; safe to repeat with the same key")
-    @ApiResponse(responseCode = "200", description = "Already accepted")
-    @ApiResponse(responseCode = "201", description = "Accepted")
+    @ApiResponse(
+            responseCode = "200",
+            description = "Already accepted",
+            headers =
+                    @Header(
+                            name = WaitPreference.PREFERENCE_APPLIED,
+                            description = WAIT_APPLIED,
+                            schema = @Schema(type = "string")))
+    @ApiResponse(
+            responseCode = "201",
+            description = "Accepted",
+            headers =
+                    @Header(
+                            name = WaitPreference.PREFERENCE_APPLIED,
+                            description = WAIT_APPLIED,
+                            schema = @Schema(type = "string")))
     ResponseEntity<RefundResponse> requestRefund(
             Principal caller,
             @RequestAttribute(name = RequestNonce.ATTRIBUTE, required = false) @Nullable RequestNonce nonce,
             @RequestHeader(IDEMPOTENCY_KEY) String key,
+            @Parameter(description = WAIT_WANTED, example = "wait=10")
+                    @RequestHeader(name = WaitPreference.PREFER, required = false)
+                    @Nullable
+                    String prefer,
+            HttpServletRequest http,
             @RequestBody RefundBody body) {
+        Duration wait = WaitPreference.parse(prefer);
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
         if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
@@ -148,9 +181,17 @@ class RefundsController {
                 body.all(),
                 body.seenRefundableMinor());
         RefundResponse answer = accept(request, nonce);
-        return answer.replayed()
-                ? ResponseEntity.ok(answer)
-                : Created.at("/v1/refunds/" + key).body(answer);
+        ResponseEntity.BodyBuilder response =
+                answer.replayed() ? ResponseEntity.ok() : Created.at("/v1/refunds/" + key);
+        // The request needs the database no more, and must not keep its caller's other requests waiting.
+        Bulkhead.releaseForRequest(http);
+        WaitingRequests.Result waited = waiting.await(parseKey(caller.getName(), key), wait);
+        return waited == null
+                ? response.body(answer)
+                : response.header(WaitPreference.PREFERENCE_APPLIED, WaitPreference.format(waited.limit()))
+                        .body(waited.refund()
+                                .map(now -> RefundResponse.of(now, answer.replayed()))
+                                .orElse(answer));
     }
 
     /**

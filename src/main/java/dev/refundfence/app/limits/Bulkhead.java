@@ -4,6 +4,7 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestAuthenticator;
+import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletRequestEvent;
 import jakarta.servlet.ServletRequestListener;
 import jakarta.servlet.http.HttpServletRequest;
@@ -122,11 +123,16 @@ public final class Bulkhead implements ServletRequestListener {
         return permit;
     }
 
-    @Override
-    public void requestDestroyed(ServletRequestEvent event) {
-        if (event.getServletRequest().getAttribute(PERMIT_ATTRIBUTE) instanceof Permit permit) {
+    /** Releases an HTTP request's permit, if it holds one. The request must not use the database afterwards. */
+    public static void releaseForRequest(ServletRequest request) {
+        if (request.getAttribute(PERMIT_ATTRIBUTE) instanceof Permit permit) {
             permit.close();
         }
+    }
+
+    @Override
+    public void requestDestroyed(ServletRequestEvent event) {
+        releaseForRequest(event.getServletRequest());
     }
 
     /** Waits for a permit, in the order of arrival. Throws a {@link ProblemException} if none comes free in time. */

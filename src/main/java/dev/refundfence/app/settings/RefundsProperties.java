@@ -38,6 +38,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param db the database
  * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
+ * @param maxWait The longest that a refund request with {@code Prefer: wait} waits for its provider's first answer, in whole seconds.
+ *     Keep it well below the time-out of your proxy. With 0s no request waits.
  * @param allowUnsignedRequests Whether refund requests through Temporal need no signature. Set it only if you trust every
  *     user of the namespace (see docs/explanation/security.md).
  * @param allowPlainHttpBearerKeys Whether bearer keys are accepted from other machines without TLS. Set it only if nobody else can read
@@ -70,6 +72,11 @@ public record RefundsProperties(
 
         @DefaultValue("300s") @DurationMin(nanos = 1, message = POSITIVE_RULE)
         Duration signatureWindow,
+
+        @DefaultValue("20s")
+        @DurationMin(message = "must be 0s to 10m")
+        @DurationMax(minutes = 10, message = "must be 0s to 10m")
+        Duration maxWait,
 
         @DefaultValue("false") boolean allowUnsignedRequests,
         @DefaultValue("false") boolean allowPlainHttpBearerKeys,

@@ -35,6 +35,7 @@ import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.login.SsoAccounts;
 import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.FirstAnswers;
 import dev.refundfence.engine.report.OutcomeFeed;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
@@ -222,6 +223,12 @@ public class StoreConfiguration {
     @Bean
     PersonalContent personalContent(Transactions transactions, RefundsProperties properties) {
         return new PersonalContent(transactions, properties.retention());
+    }
+
+    /** On the pool of reading requests, which has a connection to spare even while writes are blocked. */
+    @Bean
+    FirstAnswers firstAnswers(RequestPools pools) {
+        return new FirstAnswers(new Transactions(pools.reads()));
     }
 
     @Bean

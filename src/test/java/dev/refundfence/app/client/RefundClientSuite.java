@@ -11,6 +11,7 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundAnswer;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
@@ -111,6 +112,29 @@ abstract class RefundClientSuite {
         assertThat(List.of(refunds.request(first), refunds.request(rest)))
                 .containsOnly(new Acceptance.AlreadyAccepted());
         assertThat(paid()).containsExactlyInAnyOrder(3_000L, 7_000L);
+    }
+
+    @Test
+    void a_request_that_waits_is_accepted_during_a_pause_and_its_repeat_gets_the_providers_answer() throws Exception {
+        var request = new NewRefund(id, id, euros(30));
+        pauseSends(true);
+        RefundAnswer early;
+        try {
+            early = refunds.requestAndWait(request, Duration.ofSeconds(1));
+        } finally {
+            pauseSends(false);
+        }
+        Refund paid = refunds.await(id, PATIENCE);
+
+        assertThat(early.acceptance()).isEqualTo(new Acceptance.Accepted());
+        assertThat(early.refund().state()).isEqualTo(State.READY);
+        assertThat(refunds.requestAndWait(request, PATIENCE))
+                .isEqualTo(new RefundAnswer(new Acceptance.AlreadyAccepted(), paid));
+        assertThat(refunds.requestAndWait(new NewRefund(id, id, euros(31)), PATIENCE)
+                        .refund())
+                .as("another refund's state")
+                .isNull();
+        assertThat(paid()).containsExactly(3_000L);
     }
 
     @Test

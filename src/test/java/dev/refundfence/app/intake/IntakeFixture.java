@@ -16,6 +16,7 @@ import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -76,6 +77,7 @@ final class IntakeFixture implements AutoCloseable {
         CallersDocument.class,
         PaymentsController.class,
         RefundsController.class,
+        WaitingRequests.class,
         OutcomesController.class,
         BatchesController.class,
         BatchApi.class,
@@ -105,6 +107,7 @@ final class IntakeFixture implements AutoCloseable {
     private void registerBeans(GenericApplicationContext beans, HikariDataSource background) {
         beans.registerBean("dataSource", HikariDataSource.class, () -> background);
         beans.registerBean("transactions", Transactions.class, () -> transactions);
+        beans.registerBean("taskWatch", TaskWatch.class, () -> new TaskWatch(System::nanoTime));
         beans.registerBean("providers", Providers.class, () -> new Providers(Map.of("ledger", ledger())));
         beans.registerBean(
                 "refundIntake",
@@ -160,6 +163,7 @@ final class IntakeFixture implements AutoCloseable {
                 "--refunds.db.url=" + access.url(),
                 "--refunds.db.user=" + access.user(),
                 "--refunds.db.password=" + access.password(),
+                "--refunds.max-wait=5m",
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",

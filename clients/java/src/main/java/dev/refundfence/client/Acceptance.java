@@ -38,6 +38,11 @@ public sealed interface Acceptance {
      */
     record Conflict(String message) implements Acceptance {}
 
+    /** Whether this is {@link Accepted} or {@link AlreadyAccepted}. */
+    default boolean isAccepted() {
+        return this instanceof Accepted || this instanceof AlreadyAccepted;
+    }
+
     /**
      * Maps one of the service's error codes to a result. An unknown code gives {@link Deferred}, which is safer: after {@link Refused} a
      * caller might request the money again under a new key.

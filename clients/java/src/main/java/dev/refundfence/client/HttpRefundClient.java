@@ -111,6 +111,25 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Acceptance request(NewRefund refund) {
+        return toAcceptance(refund, post(refund, Duration.ZERO));
+    }
+
+    /**
+     * Waits within the one request, by {@code Prefer: wait}. It returns with the provider's first answer, even {@code pending}, and at once
+     * while sends are paused. The service cuts the wait to its {@code refunds.max-wait}. A part of a second counts as a whole one.
+     */
+    @Override
+    public RefundAnswer requestAndWait(NewRefund refund, Duration atMost) {
+        Reply reply = post(refund, atMost.isNegative() ? Duration.ZERO : atMost);
+        Acceptance acceptance = toAcceptance(refund, reply);
+        try {
+            return new RefundAnswer(acceptance, acceptance.isAccepted() ? Refund.fromJson(reply.body()) : null);
+        } catch (IllegalArgumentException unreadable) {
+            return new RefundAnswer(acceptance, null);
+        }
+    }
+
+    private Reply post(NewRefund refund, Duration wait) {
         Map<String, @Nullable Object> body = new LinkedHashMap<>();
         body.put("payment_id", refund.paymentId());
         body.put("payment", refund.payment() == null ? null : paymentBody(refund.payment()));
@@ -121,7 +140,25 @@ public final class HttpRefundClient implements RefundClient {
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
         body.put("bulk", refund.bulk());
-        Reply reply = call("POST", REFUNDS_PATH, refund.key(), toJson(body));
+        byte[] json = toJson(body);
+        long endOfWait = System.nanoTime() + wait.toNanos();
+        // A retry asks only for the rest of the wait, so that the service answers before this client gives up.
+        return call(
+                () -> preferringToWait(signedJsonRequest("POST", REFUNDS_PATH, refund.key(), json), endOfWait),
+                HttpResponse.BodyHandlers.ofString(),
+                timeout.plus(wait));
+    }
+
+    private static HttpRequest preferringToWait(HttpRequest request, long untilNanos) {
+        long seconds = (long) Math.ceil((untilNanos - System.nanoTime()) / 1e9);
+        return seconds <= 0
+                ? request
+                : HttpRequest.newBuilder(request, (name, value) -> true)
+                        .header("Prefer", "wait=" + seconds)
+                        .build();
+    }
+
+    private static Acceptance toAcceptance(NewRefund refund, Reply reply) {
         if (reply.isSuccessFor("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
@@ -181,12 +218,13 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     Reply call(String method, String path, @Nullable String key, byte[] body) {
+        return call(() -> signedJsonRequest(method, path, key, body), HttpResponse.BodyHandlers.ofString(), timeout);
+    }
+
+    private HttpRequest signedJsonRequest(String method, String path, @Nullable String key, byte[] body) {
         byte[] sha256 = body.length == 0 ? null : Sha256.digest(body);
-        return call(
-                () -> signedRequest(
-                        method, path, key, sha256, "application/json", HttpRequest.BodyPublishers.ofByteArray(body)),
-                HttpResponse.BodyHandlers.ofString(),
-                timeout);
+        return signedRequest(
+                method, path, key, sha256, "application/json", HttpRequest.BodyPublishers.ofByteArray(body));
     }
 
     /**

@@ -29,6 +29,40 @@ public interface RefundClient {
     /** Registers {@link NewRefund#payment}, if set, and requests the refund. Waits until it is stored or refused, not until it is paid. */
     Acceptance request(NewRefund refund);
 
+    /**
+     * As {@link #request}, and then waits for the provider's first answer, so that the result has the refund's state and the provider's id.
+     * A repeat waits too. Once the refund is accepted, a time-out or a failure only ends the wait, and throws nothing.
+     *
+     * <p>This default, which the clients through Temporal use, returns at once for a refund that is held, in review or answered already.
+     * Otherwise it waits as {@link #await} does, and so for the whole time if sends are paused or the provider leaves the refund pending.
+     * An interrupt ends that wait, and stays set.
+     *
+     * @param atMost how long to wait, in addition to the client's own time-out for each call
+     */
+    default RefundAnswer requestAndWait(NewRefund refund, Duration atMost) {
+        Acceptance acceptance = request(refund);
+        if (!acceptance.isAccepted()) {
+            return new RefundAnswer(acceptance, null);
+        }
+        Refund seen = null;
+        try {
+            seen = status(refund.key()).orElseThrow();
+            if (seen.state().isClosed() || seen.providerRefundId() != null || seen.waitReason() != null) {
+                return new RefundAnswer(acceptance, seen);
+            }
+            try {
+                return new RefundAnswer(acceptance, await(refund.key(), atMost));
+            } catch (TimeoutException stillOpen) {
+                return new RefundAnswer(acceptance, status(refund.key()).orElseThrow());
+            }
+        } catch (NoAnswerException | CredentialsRefusedException | NoSuchElementException unreadable) {
+            return new RefundAnswer(acceptance, seen);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new RefundAnswer(acceptance, seen);
+        }
+    }
+
     /** The refund as the service's database has it now; empty if this caller has none with that key. */
     Optional<Refund> status(String key);
 

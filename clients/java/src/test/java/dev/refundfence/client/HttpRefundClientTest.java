@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,6 +93,32 @@ class HttpRefundClientTest {
                 .map(sent -> sent.getFirst("Idempotency-Key"))
                 .containsOnly("key");
         assertThat(requests).map(sent -> sent.getFirst("Signature")).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_wait_extends_the_time_out_and_a_retry_asks_for_no_more_than_the_rest_of_it() throws IOException {
+        answeredWith("cut", "200 " + DOCUMENT.formatted("\"state\":\"ready\",\"provider_refund_id\":\"re_1\""));
+        URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var impatient = new HttpRefundClient(address, "shop", SECRET, Duration.ZERO, HttpClient.newHttpClient());
+
+        RefundAnswer answer = impatient.requestAndWait(REQUEST, Duration.ofMinutes(2));
+
+        assertThat(answer.refund().providerRefundId()).isEqualTo("re_1");
+        assertThat(requests)
+                .hasSize(2)
+                .allSatisfy(sent -> assertThat(
+                                Long.parseLong(sent.getFirst("Prefer").replace("wait=", "")))
+                        .isBetween(1L, 120L));
+    }
+
+    @Test
+    void a_retry_after_the_end_of_the_wait_does_not_wait_again() throws IOException {
+        // The pause before the retry is longer than this wait.
+        RefundAnswer answer =
+                answeredWith("cut", "200 {\"operation_key\":\"key\"}").requestAndWait(REQUEST, Duration.ofMillis(50));
+
+        assertThat(answer).isEqualTo(new RefundAnswer(new Acceptance.AlreadyAccepted(), null));
+        assertThat(requests.get(1).getFirst("Prefer")).isNull();
     }
 
     @ParameterizedTest

@@ -9,11 +9,13 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
+import dev.refundfence.client.RefundAnswer;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -175,6 +177,13 @@ public final class FakeRefundClient implements RefundClient {
         return callWithInjectedFaults(() -> request.payment() == null
                 ? acceptUnlessKeyIsUsed(request)
                 : registerAndAccept(request.payment(), request));
+    }
+
+    /** Never waits, because the fake provider answers at once or not at all. */
+    @Override
+    public synchronized RefundAnswer requestAndWait(NewRefund request, Duration atMost) {
+        Acceptance acceptance = request(request);
+        return new RefundAnswer(acceptance, acceptance.isAccepted() ? refunds.get(request.key()) : null);
     }
 
     @Override

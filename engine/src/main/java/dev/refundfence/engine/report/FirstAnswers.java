@@ -1,0 +1,73 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.sql.DatabaseFailedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jooq.Condition;
+import org.jooq.impl.DSL;
+
+/**
+ * Tells requests that wait for a provider's first answer when to stop. Nothing that moves money relies on it. Thread-safe.
+ *
+ * <p>For example, Stripe answers a refund of 30.00 with {@code pending} and an id, which ends the wait. A refund that is held for an
+ * approval will get no answer soon, which ends the wait too. After a lost reply the wait goes on, because a webhook may bring the answer.
+ */
+public record FirstAnswers(Transactions transactions) {
+
+    private static final Condition SENDS_ARE_STOPPED = DSL.exists(DSL.selectOne()
+            .from(PROVIDER_CONTROLS)
+            .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+            .and(DSL.or(
+                    PROVIDER_CONTROLS.SENDS_PAUSED.isTrue(),
+                    PROVIDER_CONTROLS.BREAKER_OPENED_AT.isNotNull(),
+                    PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW))));
+
+    /**
+     * Those of the refunds that have their provider's answer, or cannot be expected to get it within {@code longestWait}. One statement.
+     *
+     * @param keys not empty
+     * @throws DatabaseFailedException if the database cannot be read
+     */
+    public Map<RefundKey, RefundWithExtras> findNotWorthWaitingFor(Set<RefundKey> keys, Duration longestWait) {
+        Condition isNotSentSoon = REFUND_JOBS
+                .NEXT_ACTION
+                .eq(NextAction.SEND)
+                .and(REFUND_JOBS
+                        .NEXT_RUN_AT
+                        .gt(DatabaseClock.nowPlus(longestWait))
+                        .or(SENDS_ARE_STOPPED));
+        // A refund that has ended, is in review or is held has no next run.
+        Condition isOver =
+                DSL.or(REFUND_JOBS.NEXT_RUN_AT.isNull(), REFUND_JOBS.PROVIDER_REFUND_ID.isNotNull(), isNotSentSoon);
+        return transactions
+                .read(sql -> RefundQueries.selectRefund(sql)
+                        .from(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
+                        .where(hasAnyKey(keys), REFUND_JOBS.STATE.ne(RefundState.RUNNING), isOver)
+                        .fetch(RefundQueries::toRefundWithExtras))
+                .stream()
+                .collect(Collectors.toMap(found -> found.refund().key(), found -> found));
+    }
+
+    private static Condition hasAnyKey(Set<RefundKey> keys) {
+        Map<String, List<String>> byCaller = keys.stream()
+                .collect(Collectors.groupingBy(
+                        key -> key.caller().value(),
+                        Collectors.mapping(key -> key.operationKey().value(), Collectors.toList())));
+        return DSL.or(byCaller.entrySet().stream()
+                .map(ofCaller ->
+                        REFUND_JOBS.CALLER.eq(ofCaller.getKey()).and(REFUND_JOBS.OPERATION_KEY.in(ofCaller.getValue())))
+                .toList());
+    }
+}

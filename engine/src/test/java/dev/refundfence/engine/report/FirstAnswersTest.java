@@ -1,0 +1,104 @@
+package dev.refundfence.engine.report;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A request waits only while its provider's first answer may come soon. */
+@Tag("service")
+class FirstAnswersTest {
+
+    private static final Duration LONGEST_WAIT = Duration.ofMinutes(10);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final FirstAnswers answers = new FirstAnswers(store.transactions);
+
+    @Test
+    void a_refund_that_is_queued_or_being_sent_is_waited_for() {
+        assertThat(isOver(store.accepted())).isFalse();
+        assertThat(isOver(store.sending().jobId())).isFalse();
+    }
+
+    @Test
+    void an_outcome_or_a_review_ends_the_wait() {
+        assertThat(isOver(store.closedAsSucceeded().jobId())).isTrue();
+        assertThat(isOver(store.closedAsFailed().jobId())).isTrue();
+        assertThat(isOver(store.inReview().jobId())).isTrue();
+    }
+
+    @Test
+    void a_lost_reply_is_waited_for_until_the_providers_id_is_known() {
+        long refund = store.accepted();
+        change(refund, "next_action = 'reconcile', next_run_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+        assertThat(isOver(refund)).isFalse();
+
+        change(refund, "provider_refund_id = 're_pending'");
+        assertThat(isOver(refund)).isTrue();
+    }
+
+    @Test
+    void a_send_that_is_held_or_put_off_beyond_the_longest_wait_is_not_waited_for() {
+        long refund = store.accepted();
+        store.rows.changeTime(refund, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 5 MINUTE");
+        assertThat(isOver(refund)).isFalse();
+
+        store.rows.changeTime(refund, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+        assertThat(isOver(refund)).isTrue();
+
+        change(refund, "waits_for = 'held_approval', next_run_at = NULL");
+        assertThat(isOver(refund)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sends_paused = TRUE, pause_reason = 'a test'",
+                "breaker_opened_at = UTC_TIMESTAMP(6), breaker_probe_at = UTC_TIMESTAMP(6)",
+                "locked_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR"
+            })
+    void while_a_providers_sends_are_stopped_only_a_call_in_flight_is_waited_for(String stop) {
+        long queued = store.accepted();
+        long inFlight = store.sending().jobId();
+        store.asOwner("INSERT IGNORE INTO provider_controls (provider, sends_paused, changed_by, changed_at)"
+                + " VALUES ('ledger', FALSE, 'test', UTC_TIMESTAMP(6))");
+        assertThat(isOver(queued)).isFalse();
+
+        store.asOwner("UPDATE provider_controls SET " + stop);
+
+        assertThat(isOver(queued)).isTrue();
+        assertThat(isOver(inFlight)).isFalse();
+    }
+
+    @Test
+    void another_callers_key_of_the_same_name_gets_nothing() {
+        RefundKey paid = store.rows.key(store.closedAsSucceeded().jobId());
+        RefundKey queued = store.rows.key(store.accepted());
+        var strangers = new RefundKey(new Caller("stranger"), paid.operationKey());
+
+        assertThat(answers.findNotWorthWaitingFor(Set.of(strangers, queued), LONGEST_WAIT))
+                .isEmpty();
+        assertThat(answers.findNotWorthWaitingFor(Set.of(strangers, paid), LONGEST_WAIT))
+                .containsOnlyKeys(paid);
+    }
+
+    private void change(long refund, String columns) {
+        store.asOwner("UPDATE refund_jobs SET " + columns + " WHERE id = " + refund);
+    }
+
+    private boolean isOver(long refund) {
+        return !answers.findNotWorthWaitingFor(Set.of(store.rows.key(refund)), LONGEST_WAIT)
+                .isEmpty();
+    }
+}
