@@ -1,0 +1,276 @@
+package dev.refundfence.app.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.refundfence.app.cli.Main;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.TestSql;
+import dev.refundfence.fake.FakeProvider.Fault;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Processes;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Runs the code of docs/how-to/replace-your-call-to-stripe.md. In each story a customer has paid 100.00 and is owed 30.00. Stripe's
+ * webhooks reach the shop before Stripe's reply to each refund, and once more at the end.
+ */
+@Tag("service")
+@Tag("slow")
+class ReplaceStripeCallIT {
+
+    private static final long OWED = 3_000;
+    private static final AtomicInteger PAYMENTS = new AtomicInteger();
+
+    @TempDir
+    private static Path folder;
+
+    @AutoClose
+    private static FakeStripe stripe;
+
+    @AutoClose
+    private static Stack stack;
+
+    private static JdbcClient sql;
+
+    private final Map<String, String> storyByPayment = new LinkedHashMap<>();
+    private final AtomicInteger overtakingWebhooks = new AtomicInteger();
+    private SmallShop shop;
+
+    @BeforeAll
+    static void start() throws IOException {
+        stripe = new FakeStripe();
+        stack = Stack.start(
+                Progress.printingTo(System.out),
+                StripeAccount.at(stripe, StackPlan.temporary(folder))
+                        .withoutLedger()
+                        .withJavaArguments(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()))
+                        .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "20s"),
+                DatabaseStartup::migrate);
+        stripe.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/stripe"));
+        SchemaAccess schema = stack.applicationSchema();
+        sql = TestSql.client(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
+    }
+
+    @BeforeEach
+    void needsPython() {
+        assumeTrue(Processes.findOnPath("python3").isPresent(), "there is no python3 on the PATH");
+    }
+
+    @AfterEach
+    void closeShop() {
+        stripe.observeRequestsAndReplies((request, reply) -> {});
+        if (shop != null) {
+            shop.close();
+        }
+    }
+
+    @Test
+    void after_the_change_each_customer_is_paid_once_and_the_shops_books_equal_stripes() throws IOException {
+        open(codeAfter());
+        String cursor = shop.call("fetch_late_results", (Object) null).asString();
+
+        clickThroughFaults(payment -> {
+            long seen = shop.call("open_refund_form", payment).asLong();
+            return () -> shop.attempt("refund_click", payment, OWED, "EUR", seen);
+        });
+
+        String unanswered = payment("our reply is lost, and a second click");
+        shop.call("open_refund_form", unanswered);
+        shop.loseNextReply();
+        assertThat(click(unanswered, 10_000).text("code")).isEqualTo("no_reply");
+        assertThat(click(unanswered, 10_000).text("code")).isEqualTo("balance_changed");
+
+        String lasting = payment("our reply is lost, with a lasting id");
+        shop.loseNextReply();
+        assertThat(shop.attempt("refund_return", 7731, lasting, OWED, "EUR").text("code"))
+                .isEqualTo("no_reply");
+        shop.call("refund_return", 7731, lasting, OWED, "EUR");
+
+        String goodwill = payment("5.00 in the dashboard while the form is open");
+        shop.call("open_refund_form", goodwill);
+        stripe.refundInDashboard(goodwill, 500);
+        Waits.await().until(() -> shop.call("open_refund_form", goodwill).asLong() == 9_500);
+        assertThat(click(goodwill, 10_000).text("code")).isEqualTo("balance_changed");
+        assertThat(click(goodwill, 9_500).status()).isEqualTo(200);
+
+        String bounced = payment("the refund fails later");
+        String key =
+                click(bounced, shop.call("open_refund_form", bounced).asLong()).text("operation_key");
+        awaitState(key, "succeeded");
+        stripe.failAllRefunds(bounced);
+        awaitState(key, "returned");
+
+        awaitOutcomes();
+        // The feed lists an outcome only after a minute.
+        sql.sql("UPDATE outbox_events SET created_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE")
+                .update();
+        shop.call("fetch_late_results", cursor);
+        deliverAllWebhooksAndPrintBooks("after");
+
+        assertThat(storyByPayment).allSatisfy((payment, story) -> {
+            List<Long> due = payment.equals(bounced)
+                    ? List.of()
+                    : payment.equals(goodwill) ? List.of(500L, OWED) : List.of(OWED);
+            assertThat(stripe.paidOrPendingAmounts(payment)).as(story).isEqualTo(due);
+            assertThat(shop.booked(payment)).as(story).containsExactlyInAnyOrderElementsOf(due);
+            assertThat(shop.call("states", payment))
+                    .as(story)
+                    .map(JsonNode::asString)
+                    .containsOnly(due.isEmpty() ? "returned" : "succeeded");
+        });
+        assertThat(overtakingWebhooks).hasValueGreaterThanOrEqualTo(storyByPayment.size());
+    }
+
+    @Test
+    void before_the_change_the_same_clicks_pay_twice() throws IOException {
+        open(SmallShop.blocks("def fence", "def save", "amount=cents)", "idempotency_key=")
+                + webhookThatSkipsNothing());
+
+        clickThroughFaults(payment -> () -> shop.attempt("refund_click", payment, OWED));
+        List<String> clicked = List.copyOf(storyByPayment.keySet());
+        String lasting = payment("a repeat with a lasting id");
+        shop.call("refund_return", 1, lasting, OWED, "EUR");
+        shop.call("refund_return", 1, lasting, OWED, "EUR");
+        deliverAllWebhooksAndPrintBooks("before");
+
+        assertThat(clicked).map(stripe::paidOrPendingAmounts).containsOnly(List.of(OWED, OWED));
+        assertThat(stripe.paidOrPendingAmounts(lasting)).containsExactly(OWED);
+    }
+
+    @Test
+    void a_webhook_that_skips_nothing_books_our_refund_twice() throws IOException {
+        open(codeAfter() + webhookThatSkipsNothing());
+        String payment = payment("our reply is lost");
+
+        shop.loseNextReply();
+        shop.attempt("refund_return", 7732, payment, OWED, "EUR");
+        awaitOutcomes();
+        // Without a cursor, the shop lists all refunds.
+        shop.call("fetch_late_results", (Object) null);
+        deliverAllWebhooksAndPrintBooks("without the two marked lines");
+
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
+        assertThat(shop.booked(payment)).containsExactly(OWED, OWED);
+    }
+
+    private interface Form {
+        /** Opens the payment's refund form, and returns its button. */
+        Supplier<Response> open(String payment);
+    }
+
+    private void clickThroughFaults(Form form) {
+        String lost = payment("Stripe's reply is lost, and a second click");
+        stripe.injectFaults(lost, Fault.REPLY_IS_LOST);
+        for (String payment : List.of(lost, payment("two clicks, one after the other"))) {
+            Supplier<Response> button = form.open(payment);
+            button.get();
+            button.get();
+        }
+        Supplier<Response> button = form.open(payment("two clicks at once"));
+        Stream.generate(() -> CompletableFuture.supplyAsync(button, Thread::startVirtualThread))
+                .limit(2)
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private static String codeAfter() throws IOException {
+        return SmallShop.blocks(
+                "def fence",
+                "def save",
+                "def open_refund_form",
+                "# in capitals",
+                "def on_stripe_event",
+                "def fetch_late_results");
+    }
+
+    private static String webhookThatSkipsNothing() throws IOException {
+        return SmallShop.blocks("def on_stripe_event").replaceAll(".*# new\n", "");
+    }
+
+    private void open(String code) throws IOException {
+        shop = new SmallShop(folder, stack, stripe.address(), code);
+        stripe.observeRequestsAndReplies((request, reply) -> {
+            if (request.method().equals("POST")) {
+                deliverWebhooksOf(request.body().replaceFirst(".*payment_intent=(\\w+).*", "$1"));
+                overtakingWebhooks.incrementAndGet();
+            }
+        });
+    }
+
+    private String payment(String story) {
+        String payment = stripe.paymentId(PAYMENTS.incrementAndGet());
+        stripe.capture(payment, 10_000, "EUR");
+        storyByPayment.put(payment, story);
+        return payment;
+    }
+
+    private Response click(String payment, long seen) {
+        return shop.attempt("refund_click", payment, OWED, "EUR", seen);
+    }
+
+    /** Gives the shop's webhook all events of the payment so far, the newest first. */
+    private void deliverWebhooksOf(String payment) {
+        List<String> events = new ArrayList<>(stripe.events());
+        events.add(stripe.chargeRefundedEventJson("evt_charge", payment));
+        events.reversed().stream()
+                .filter(event -> event.contains('"' + payment + '"'))
+                .forEach(event ->
+                        shop.call("on_stripe_event", JsonMapper.shared().readTree(event)));
+    }
+
+    private void deliverAllWebhooksAndPrintBooks(String title) {
+        System.out.printf("%-48s %-14s %s%n", title, "Stripe", "the shop's books");
+        storyByPayment.forEach((payment, story) -> {
+            deliverWebhooksOf(payment);
+            System.out.printf("  %-46s %-14s %s%n", story, stripe.paidOrPendingAmounts(payment), shop.booked(payment));
+        });
+    }
+
+    private static void awaitState(String key, String state) {
+        Waits.await()
+                .until(
+                        () -> sql.sql("SELECT state FROM refund_jobs WHERE operation_key = ?")
+                                .param(key)
+                                .query(String.class)
+                                .single(),
+                        state::equals);
+    }
+
+    private static void awaitOutcomes() {
+        Waits.await()
+                .untilAsserted(() -> assertThat(
+                                sql.sql("SELECT payment_id, state, waits_for FROM refund_jobs WHERE closed_at IS NULL")
+                                        .query()
+                                        .listOfRows())
+                        .isEmpty());
+    }
+}
