@@ -1,0 +1,217 @@
+package dev.refundfence.app.limits;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.cli.Main;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.web.client.RestClient;
+
+/**
+ * 500 requests of one caller wait for a Stripe that withholds its replies: some refunds are sent, and the others are queued behind them.
+ * That caller's other requests are served meanwhile. The latencies are printed, and not asserted.
+ */
+@Tag("service")
+@Tag("slow")
+class ManyWaitingRequestsIT {
+
+    private static final int WAITERS = 500;
+    private static final int SAMPLES = 11;
+
+    // A caller may have ten writes in progress, and a slow machine would answer a larger burst with 429.
+    private static final int AT_ONCE = 10;
+
+    private final AtomicInteger numbers = new AtomicInteger();
+    private final Semaphore replies = new Semaphore(0);
+
+    @TempDir
+    private Path folder;
+
+    private FakeStripe stripe;
+    private FakePayPal payPal;
+    private Stack stack;
+    private IntakeClient shop;
+    private JdbcClient sql;
+
+    @BeforeEach
+    void start() throws IOException {
+        stripe = new FakeStripe();
+        payPal = new FakePayPal();
+        stripe.observeRequestsAndReplies((request, reply) -> {
+            if (request.method().equals("POST")) {
+                replies.acquireUninterruptibly();
+            }
+        });
+        stack = Stack.start(
+                Progress.printingTo(System.out),
+                StackPlan.temporary(folder)
+                        .withoutLedger()
+                        .withJavaArguments(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()))
+                        .with(stripe.environment("stripe"))
+                        .with(payPal.environment("paypal"))
+                        // Most refunds stay queued. 500 calls that hang for minutes would overload the test's Temporal.
+                        .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "1")
+                        // The sends and the requests must outwait the test, however slow the machine is.
+                        .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "10m")
+                        .with("REFUNDS_PROVIDERS_PAYPAL_READ_TIMEOUT", "1m")
+                        .with("REFUNDS_MAX_WAIT", "10m")
+                        .with("REFUNDS_DB_REQUEST_TIMEOUT", "20s")
+                        .with("REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND", "100000"),
+                DatabaseStartup::migrate);
+        shop = new IntakeClient(
+                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
+        SchemaAccess schema = stack.applicationSchema();
+        sql = JdbcClient.create(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
+    }
+
+    @AfterEach
+    void stop() {
+        replies.release(WAITERS);
+        stack.close();
+        stripe.close();
+        payPal.close();
+    }
+
+    @Test
+    void other_requests_are_served_while_500_wait_and_a_shutdown_answers_accepted() {
+        // The first round only warms the application up.
+        serveOthers();
+        Map<String, String> alone = serveOthers();
+
+        List<CompletableFuture<Response>> waiters = new ArrayList<>();
+        while (waiters.size() < WAITERS) {
+            waiters.add(waitForStripe());
+            if (waiters.size() % AT_ONCE == 0) {
+                Waits.await().until(() -> refundsAtStripe() == waiters.size());
+            }
+        }
+        Waits.await().until(replies::hasQueuedThreads);
+        Map<String, String> beside = serveOthers();
+
+        assertThat(waiters).noneMatch(CompletableFuture::isDone);
+        System.out.printf("%-42s %10s %18s%n", "median of " + SAMPLES, "alone", WAITERS + " waiting");
+        alone.forEach((what, value) -> System.out.printf("%-42s %10s %18s%n", what, value, beside.get(what)));
+
+        replies.release(WAITERS);
+        Waits.await().until(() -> waiters.stream().anyMatch(CompletableFuture::isDone));
+        assertPaidOnce(
+                waiters.stream()
+                        .filter(CompletableFuture::isDone)
+                        .findFirst()
+                        .orElseThrow()
+                        .join(),
+                stripe);
+
+        // At this rate limit the queue takes longer than any request waits, so only the shutdown can answer them all.
+        stack.application().stop();
+        assertThat(waiters)
+                .map(waiter -> waiter.join().brief())
+                .contains("201 ready")
+                .isSubsetOf("201 ready", "201 succeeded");
+    }
+
+    private Map<String, String> serveOthers() {
+        RestClient management = RestClient.create(stack.applicationManagementUrl());
+        Map<String, String> figures = new LinkedHashMap<>();
+        figures.put(
+                "register a payment",
+                medianTime(() -> assertThat(shop.put(
+                                        "/v1/payments/" + numbers.incrementAndGet(),
+                                        payment("stripe", "pi_" + numbers.get()))
+                                .status())
+                        .isEqualTo(201)));
+        figures.put(
+                "list refunds",
+                medianTime(() ->
+                        assertThat(shop.get("/v1/refunds?limit=1").status()).isEqualTo(200)));
+        figures.put(
+                "readiness",
+                medianTime(() -> assertThat(management
+                                .get()
+                                .uri("/actuator/health/readiness")
+                                .retrieve()
+                                .body(String.class))
+                        .contains("UP")));
+        figures.put(
+                "a refund at PayPal, with its answer",
+                medianTime(() -> assertPaidOnce(refundAndWait("paypal", payPal), payPal)));
+        // A user sees its own connections.
+        String connections =
+                "SELECT COUNT(*) FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND db = DATABASE()";
+        figures.put("database connections, open", "" + median(() -> count(connections)));
+        figures.put(
+                "database connections, running a statement",
+                "" + median(() -> count(connections + " AND command <> 'Sleep'")));
+        return figures;
+    }
+
+    private CompletableFuture<Response> waitForStripe() {
+        return CompletableFuture.supplyAsync(() -> refundAndWait("stripe", stripe), Thread::startVirtualThread);
+    }
+
+    private Response refundAndWait(String name, FakeProvider provider) {
+        String id = provider.paymentId(numbers.incrementAndGet());
+        provider.capture(id, 10_000, "EUR");
+        String body = "{\"payment\":%s,\"amount_minor\":3000,\"currency\":\"EUR\"}".formatted(payment(name, id));
+        return IntakeClient.send(shop.signed("POST", "/v1/refunds", id, body).header("Prefer", "wait=600"));
+    }
+
+    private static String payment(String provider, String id) {
+        return "{\"provider\":\"%s\",\"provider_payment_id\":\"%s\",\"captured_minor\":10000,\"currency\":\"EUR\"}"
+                .formatted(provider, id);
+    }
+
+    private static void assertPaidOnce(Response answer, FakeProvider provider) {
+        assertThat(answer.brief()).as(answer.raw().body()).isEqualTo("201 succeeded");
+        assertThat(provider.refundIds(answer.text("payment_id"))).containsExactly(answer.text("provider_refund_id"));
+    }
+
+    private long refundsAtStripe() {
+        return count("SELECT COUNT(*) FROM refund_jobs WHERE provider = 'stripe'");
+    }
+
+    private long count(String query) {
+        return sql.sql(query).query(Long.class).single();
+    }
+
+    private static String medianTime(Runnable request) {
+        long nanos = median(() -> {
+            long start = System.nanoTime();
+            request.run();
+            return System.nanoTime() - start;
+        });
+        return Duration.ofNanos(nanos).toMillis() + " ms";
+    }
+
+    private static long median(LongSupplier sample) {
+        return LongStream.generate(sample).limit(SAMPLES).sorted().toArray()[SAMPLES / 2];
+    }
+}
