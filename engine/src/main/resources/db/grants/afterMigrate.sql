@@ -7,7 +7,7 @@ GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, c
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
     lane, wake_at, permits, provider_key, key_renewed_after_attempt, waits_for, waiting_since,
-    not_before, doubt_cleared_epoch, cancel_requested, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    not_before, doubt_cleared_epoch, cancel_requested, without_reversal, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
@@ -48,7 +48,7 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};
 
 -- The only way to change text that may be personal is to erase it (db/procedures).
-GRANT EXECUTE ON PROCEDURE `${schema}`.erase_refund_jobs TO ${accounts};
+GRANT EXECUTE ON PROCEDURE `${schema}`.erase_refund_jobs_v2 TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_provider_observations TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_review_resolutions TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_operator_actions TO ${accounts};

@@ -166,3 +166,18 @@ ALTER TABLE database_identity ADD COLUMN moves BIGINT NOT NULL DEFAULT 0;
 
 -- When the gap of closed_epoch was closed. Null if version 0.1.0 closed it, whose operators vouched for no repeated requests.
 ALTER TABLE closed_webhook_gaps ADD COLUMN closed_at DATETIME(6) NULL;
+
+-- The fields that the provider's adapter has declared, such as reverse_transfer. An erasure removes them.
+ALTER TABLE refund_jobs ADD COLUMN provider_fields JSON NULL;
+-- Whether the account sent metadata to its provider when the refund was accepted.
+ALTER TABLE refund_jobs ADD COLUMN sends_metadata BOOLEAN NOT NULL DEFAULT FALSE;
+-- Tells a repeated request from one with other fields for the provider, also after an erasure (SentFields). Empty if the
+-- request had none. Null if they are not compared, because 0.1.0 has stored the refund or another system has made it.
+ALTER TABLE refund_jobs ADD COLUMN sent_fields_hash VARCHAR(64) NULL;
+-- Two operators have decided that the refund takes nothing back from the payment's seller.
+ALTER TABLE refund_jobs ADD COLUMN without_reversal BOOLEAN NOT NULL DEFAULT FALSE;
+
+/* [jooq ignore start] */
+-- Replaced by erase_refund_jobs_v2.
+DROP PROCEDURE IF EXISTS erase_refund_jobs;
+/* [jooq ignore stop] */

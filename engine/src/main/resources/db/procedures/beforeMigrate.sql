@@ -6,11 +6,12 @@
 -- This file runs before every migration, because a dump leaves procedures out by default.
 -- An existing procedure is not replaced. To change one, give it a new name; the previous build then keeps working.
 
--- A resend needs reason, metadata and sent_request, so an open refund is left alone. A closed refund is never sent again.
+-- A resend needs reason, metadata, provider_fields and sent_request, so an open refund is left alone. A closed refund is never sent again.
 -- Only a cancel's transition can hold an operator's note: the reason for rejecting a refund that awaited its approval.
-CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs(row_id BIGINT)
+CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs_v2(row_id BIGINT)
     UPDATE refund_jobs LEFT JOIN refund_transitions cancellation ON cancellation.job_id = refund_jobs.id AND cancellation.cause = 'cancelled'
-    SET refund_jobs.reason = NULL, metadata = NULL, sent_request = NULL, cancellation.reason = '[erased]', content_since = NULL
+    SET refund_jobs.reason = NULL, metadata = NULL, provider_fields = NULL, sent_request = NULL,
+        cancellation.reason = '[erased]', content_since = NULL
     WHERE refund_jobs.id = row_id AND closed_at IS NOT NULL;
 
 CREATE PROCEDURE IF NOT EXISTS erase_provider_observations(row_id BIGINT)

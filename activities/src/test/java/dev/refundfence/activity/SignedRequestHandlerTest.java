@@ -129,6 +129,7 @@ class SignedRequestHandlerTest {
                                 null,
                                 "AAAA",
                                 null,
+                                null,
                                 null),
                         false))
                 .extracting("code")

@@ -114,7 +114,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
         String amount = majorOrMinorColumn("amount");
         List<String> errors = expectedColumns(amount)
                 .validate(header.stream()
-                        .filter(name -> !isMetadata(name) && !name.startsWith(MappedExport.COLUMN_PREFIX))
+                        .filter(name -> !isMetadata(name)
+                                && !isProviderField(name)
+                                && !name.startsWith(MappedExport.COLUMN_PREFIX))
                         .toList());
         if (errors.isEmpty() && header.stream().distinct().count() < header.size()) {
             errors = List.of("a column of your own is repeated");
@@ -125,12 +127,14 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     1,
                     Truncate.text(errors.isEmpty() ? "the header is too long" : String.join("; ", errors), 500)
                             + ". The columns are " + expectedColumns(amount)
-                            + "; name a column of your own metadata.NAME");
+                            + "; name a column of your own metadata.NAME, and one for the provider provider_fields.NAME");
         }
     }
 
     private Columns expectedColumns(String amount) {
-        return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
+        return header.stream()
+                        .anyMatch(name ->
+                                (name.startsWith("provider") && !isProviderField(name)) || name.startsWith("captured"))
                 ? new Columns(
                         List.of("operation_key", "provider", "provider_payment_id", amount),
                         List.of("currency", "payment_id", "provider_account", majorOrMinorColumn("captured"), "reason"))
@@ -144,6 +148,22 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     private static boolean isMetadata(String column) {
         return column.startsWith(METADATA_PREFIX) && !column.equals(METADATA_PREFIX);
+    }
+
+    private static boolean isProviderField(String column) {
+        return column.startsWith(BatchLine.PROVIDER_FIELD_PREFIX);
+    }
+
+    private Map<String, Object> parseProviderFields(Fields row) {
+        Map<String, Object> fields = new HashMap<>();
+        for (String column : header) {
+            String cell = row.text(column);
+            if (isProviderField(column) && !cell.isEmpty()) {
+                fields.put(
+                        column.substring(BatchLine.PROVIDER_FIELD_PREFIX.length()), BatchLine.providerFieldValue(cell));
+            }
+        }
+        return fields;
     }
 
     static boolean isTooLong(List<String> cells) {
@@ -283,7 +303,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 isAll && row.optional("currency") == null ? null : parseCurrency(row),
                 parsePayment(row, paymentId),
                 reason,
-                metadata);
+                metadata,
+                parseProviderFields(row));
     }
 
     /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */

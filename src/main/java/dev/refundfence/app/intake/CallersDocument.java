@@ -41,6 +41,7 @@ class CallersDocument {
     private static final List<String> FIELDS_NOT_IN_EVENTS = List.of(
             "reason",
             "metadata",
+            "provider_fields",
             "bulk",
             "bank_reference",
             "queue_position",

@@ -25,12 +25,12 @@ enum IntakeProblem implements ProblemCode {
     /** The caller's name or the operation key is malformed. Use a key of 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. */
     IDEMPOTENCY_KEY_INVALID(400, "Idempotency-Key invalid"),
     /**
-     * A field is malformed, or the provider cannot have a payment with this id or amount. Fix the field that
+     * A field is malformed, the provider does not take it, or the provider cannot have a payment with this id or amount. Fix the field that
      * {@code detail} names.
      */
     BODY_INVALID(400, "Body invalid"),
     /**
-     * The idempotency key was already used with another payment, amount or currency. The stored refund is unchanged. Fix the caller: each
+     * The idempotency key was already used with another payment, amount or currency, or with other fields for the provider. The stored refund is unchanged. Fix the caller: each
      * decision to refund needs its own key.
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * A page of the feed of outcomes.
  *
- * @param items The refunds that have ended or got another outcome, as they are now and without reason and metadata. It can be empty
+ * @param items The refunds that have ended or got another outcome, as they are now and without reason, metadata and provider fields. It can be empty
  *     although more pages follow.
  * @param nextCursor The {@code cursor} of the next page. Every page has one. Store it once you have handled this page.
  * @param hasMore Whether the next page can be read at once.

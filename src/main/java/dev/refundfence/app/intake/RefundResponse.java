@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param reason The caller's reason for the refund, from the first request with this key.
  * @param metadata The caller's labels, from the first request with this key. Like the reason, they are absent once they have expired or
  *     were erased.
+ * @param providerFields The fields for its provider. They are absent once they have expired or were erased.
  * @param bulk Whether the first request marked it as one of many that can wait, so that other refunds may overtake it.
  * @param batchId The batch (uploaded file) that it came from, if any.
  * @param state Where it stands (see docs/reference/state-machine.md).
@@ -65,6 +66,7 @@ record RefundResponse(
         String currency,
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
+        @Nullable Map<String, Object> providerFields,
         boolean bulk,
         @Nullable Long batchId,
         String state,
@@ -106,6 +108,7 @@ record RefundResponse(
                 refund.currency(),
                 stored.extras().reason(),
                 metadataOrNull(stored.extras()),
+                providerFieldsOrNull(stored.extras()),
                 stored.extras().bulk(),
                 refund.batchId(),
                 refund.state(),
@@ -143,6 +146,7 @@ record RefundResponse(
                 refund.amount().currency(),
                 request.extras().reason(),
                 metadataOrNull(request.extras()),
+                providerFieldsOrNull(request.extras()),
                 request.extras().bulk(),
                 null,
                 refund.state().word(),
@@ -167,5 +171,9 @@ record RefundResponse(
 
     private static @Nullable Map<String, String> metadataOrNull(ValidRefundRequest.Extras extras) {
         return extras.metadata().isEmpty() ? null : extras.metadata();
+    }
+
+    private static @Nullable Map<String, Object> providerFieldsOrNull(ValidRefundRequest.Extras extras) {
+        return extras.providerFields().isEmpty() ? null : extras.providerFields();
     }
 }

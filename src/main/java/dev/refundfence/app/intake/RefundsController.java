@@ -94,7 +94,10 @@ class RefundsController {
      * @param currency The payment's currency.
      * @param reason Your own text, which the customer may see if the provider has the setting send-reason. A repeated request may give
      *     another reason; the first one is kept.
-     * @param metadata Your own labels, each with a text as its value. If the request is repeated, the first labels are kept.
+     * @param metadata Your own labels, each with a text as its value. If the provider has the setting send-metadata, they go to the
+     *     provider, and a repeated request must have the same. Otherwise the first labels are kept.
+     * @param providerFields Fields for the payment's provider, such as Stripe's {@code reverse_transfer}. The provider's page lists them. A
+     *     repeated request must have the same.
      * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, refunds without this flag
      *     are sent first. The default is false, and the first request's value is kept.
      */
@@ -109,6 +112,7 @@ class RefundsController {
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata,
+            @Nullable Map<String, Object> providerFields,
             @Nullable Boolean bulk) {}
 
     /**
@@ -146,7 +150,8 @@ class RefundsController {
                 null,
                 null,
                 body.all(),
-                body.seenRefundableMinor());
+                body.seenRefundableMinor(),
+                body.providerFields());
         RefundResponse answer = accept(request, nonce);
         return answer.replayed()
                 ? ResponseEntity.ok(answer)

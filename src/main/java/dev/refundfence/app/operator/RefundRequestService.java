@@ -6,6 +6,7 @@ import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -33,7 +34,22 @@ public final class RefundRequestService {
             String currency,
             @Nullable String reason,
             boolean all,
-            @Nullable Long seenRefundableMinor) {}
+            @Nullable Long seenRefundableMinor,
+            @Nullable Map<String, Object> providerFields) {
+
+        /** Without provider fields. */
+        public OperatorRefund(
+                String caller,
+                String operationKey,
+                String paymentId,
+                long amountMinor,
+                String currency,
+                @Nullable String reason,
+                boolean all,
+                @Nullable Long seenRefundableMinor) {
+            this(caller, operationKey, paymentId, amountMinor, currency, reason, all, seenRefundableMinor, null);
+        }
+    }
 
     /** {@code status}: {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail. */
     public record RequestResult(
@@ -61,7 +77,8 @@ public final class RefundRequestService {
                 null,
                 null,
                 refund.all(),
-                refund.seenRefundableMinor());
+                refund.seenRefundableMinor(),
+                refund.providerFields());
         return switch (RefundRequestValidator.parse(refundRequest)) {
             case RefundRequestValidator.Refused wrong ->
                 refused(refund, wrong.code().word(), wrong.message());

@@ -56,6 +56,19 @@ class BatchFileParserTest {
     }
 
     @Test
+    void a_provider_field_is_a_flag_or_a_text_and_an_empty_cell_leaves_it_out() throws IOException {
+        List<BatchLine.Request> lines = requests("""
+                operation_key,payment_id,amount,currency,provider_fields.reverse_transfer,provider_fields.store
+                a,p,1,EUR,FALSE,
+                b,p,1,EUR,,0042
+                """);
+
+        assertThat(lines)
+                .extracting(BatchLine.Request::providerFields)
+                .containsExactly(Map.of("reverse_transfer", false), Map.of("store", "0042"));
+    }
+
+    @Test
     void line_may_carry_its_payment_and_ask_for_all_that_is_left() throws IOException {
         List<BatchLine.Request> lines = requests("""
                 operation_key,payment_id,provider,provider_payment_id,captured,amount,currency,metadata.order

@@ -79,6 +79,19 @@ abstract class RefundClientSuite {
     }
 
     @Test
+    void provider_fields_are_shown_and_belong_to_their_key() throws Exception {
+        captureAtStripe(euros(100));
+        var plain = new NewRefund(id, new NewPayment(intent, "stripe", intent, euros(100)), euros(30));
+        NewRefund request = plain.withProviderFields(Map.of("reverse_transfer", false));
+
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.Accepted());
+        assertThat(refunds.await(id, PATIENCE).request().providerFields()).isEqualTo(request.providerFields());
+        assertThat(refunds.request(request)).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refunds.request(plain)).isInstanceOf(Acceptance.Conflict.class);
+        assertThat(paidAtStripe()).containsExactly(3_000L);
+    }
+
+    @Test
     void a_refund_is_paid_once_and_shows_what_moved_and_the_callers_own_words() throws Exception {
         var request = new NewRefund(id, id, euros(30), "for Müller", Map.of("ticket", "7 \"urgent\"")).asBulk();
 

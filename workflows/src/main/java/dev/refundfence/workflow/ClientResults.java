@@ -32,9 +32,9 @@ public final class ClientResults {
             CancelAnswer.NotFound.class, CancelResult.NOT_FOUND,
             CancelAnswer.SignatureInvalid.class, CancelResult.SIGNATURE_INVALID);
 
-    private static final Pattern HTTP_FIELD_NAME =
-            Pattern.compile("\\b(operation_key|payment_id|amount_minor|captured_minor|provider_account"
-                    + "|seen_refundable_minor|provider_payment_id|provider_refund_id|earlier_refunds|refunded_at)\\b");
+    private static final Pattern HTTP_FIELD_NAME = Pattern.compile(
+            "\\b(operation_key|payment_id|amount_minor|captured_minor|provider_account"
+                    + "|seen_refundable_minor|provider_payment_id|provider_refund_id|earlier_refunds|refunded_at|provider_fields)\\b");
     private static final Pattern NEXT_WORD = Pattern.compile("_([a-z])");
 
     private ClientResults() {}

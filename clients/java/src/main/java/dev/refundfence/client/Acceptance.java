@@ -33,7 +33,7 @@ public sealed interface Acceptance {
     record Refused(String code, String message) implements Acceptance {}
 
     /**
-     * The key was already used for a refund of another payment or amount, which may have been paid. That is a bug in the caller. Nothing
+     * The key was already used for a refund of another payment or amount, or with other fields for the provider, which may have been paid. That is a bug in the caller. Nothing
      * was stored.
      */
     record Conflict(String message) implements Acceptance {}

@@ -120,6 +120,7 @@ public final class HttpRefundClient implements RefundClient {
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
+        body.put("provider_fields", refund.providerFields().isEmpty() ? null : refund.providerFields());
         body.put("bulk", refund.bulk());
         Reply reply = call("POST", REFUNDS_PATH, refund.key(), toJson(body));
         if (reply.isSuccessFor("operation_key", refund.key())) {

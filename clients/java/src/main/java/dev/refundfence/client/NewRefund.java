@@ -2,12 +2,14 @@ package dev.refundfence.client;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.refund.ProviderFields;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request. A repeat under the same key must have the same payment and amount. Reason, metadata, {@code bulk} and the seen balance
- * are not compared, and those of the first request are kept. Immutable.
+ * A refund request. A repeat under the same key must have the same payment, amount and provider fields, and the same metadata if the account
+ * sends that to its provider. Reason, other metadata, {@code bulk} and the seen balance are not compared, and those of the first request
+ * are kept. Immutable.
  *
  * @param key the idempotency key, one for each decision to refund, such as {@code return-7731}; see {@link OperationKey} for its form
  * @param paymentId the caller's own id of the payment, as it was registered
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param payment the payment with this {@code paymentId}, which is then registered first; null if it is registered already
  * @param all see {@link #allThatIsLeft(String, String, String)}
  * @param seenRefundableMinor see {@link #ifRefundableIs}; null for no such condition
+ * @param providerFields see {@link #withProviderFields}; may be empty
  */
 public record NewRefund(
         String key,
@@ -28,7 +31,8 @@ public record NewRefund(
         boolean bulk,
         @Nullable NewPayment payment,
         boolean all,
-        @Nullable Long seenRefundableMinor) {
+        @Nullable Long seenRefundableMinor,
+        Map<String, Object> providerFields) {
 
     /** The maximum length of a reason, in characters. */
     public static final int MAX_REASON_LENGTH = 500;
@@ -54,6 +58,7 @@ public record NewRefund(
             throw new IllegalArgumentException("paymentId must be that of the payment, " + payment.paymentId());
         }
         metadata = Map.copyOf(metadata);
+        providerFields = ProviderFields.copyOf(providerFields);
     }
 
     /** Creates a request for a stated amount, whatever the payment's balance is. */
@@ -65,7 +70,7 @@ public record NewRefund(
             Map<String, String> metadata,
             boolean bulk,
             @Nullable NewPayment payment) {
-        this(key, paymentId, amount, reason, metadata, bulk, payment, false, null);
+        this(key, paymentId, amount, reason, metadata, bulk, payment, false, null, Map.of());
     }
 
     /** Creates a request for a registered payment, which is not marked as bulk. */
@@ -91,13 +96,13 @@ public record NewRefund(
      * @param currency the payment's, as an upper-case ISO 4217 code
      */
     public static NewRefund allThatIsLeft(String key, String paymentId, String currency) {
-        return new NewRefund(key, paymentId, new Money(0, currency), null, Map.of(), false, null, true, null);
+        return new NewRefund(key, paymentId, new Money(0, currency), null, Map.of(), false, null, true, null, Map.of());
     }
 
     /** As {@link #allThatIsLeft(String, String, String)}, for a request that carries its payment. */
     public static NewRefund allThatIsLeft(String key, NewPayment payment, String currency) {
         return new NewRefund(
-                key, payment.paymentId(), new Money(0, currency), null, Map.of(), false, payment, true, null);
+                key, payment.paymentId(), new Money(0, currency), null, Map.of(), false, payment, true, null, Map.of());
     }
 
     /**
@@ -110,12 +115,34 @@ public record NewRefund(
         if (!seen.currency().equals(amount.currency())) {
             throw new IllegalArgumentException("the seen balance must be in " + amount.currency());
         }
-        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment, all, seen.minor());
+        return new NewRefund(
+                key, paymentId, amount, reason, metadata, bulk, payment, all, seen.minor(), providerFields);
     }
 
     /** A copy with this reason and metadata. */
     public NewRefund withReason(@Nullable String reason, Map<String, String> metadata) {
-        return new NewRefund(key, paymentId, amount, reason, metadata, bulk, payment, all, seenRefundableMinor);
+        return new NewRefund(
+                key, paymentId, amount, reason, metadata, bulk, payment, all, seenRefundableMinor, providerFields);
+    }
+
+    /**
+     * A copy with these fields for the payment's provider, such as {@code Map.of("reverse_transfer", true)} at Stripe. The provider's page
+     * lists its fields. The service refuses another name or type as {@code body_invalid}.
+     *
+     * @throws IllegalArgumentException unless each value is a boolean, a string, an integer, a long, or a list or map of these
+     */
+    public NewRefund withProviderFields(Map<String, ?> fields) {
+        return new NewRefund(
+                key,
+                paymentId,
+                amount,
+                reason,
+                metadata,
+                bulk,
+                payment,
+                all,
+                seenRefundableMinor,
+                ProviderFields.copyOf(fields));
     }
 
     /**
@@ -123,17 +150,18 @@ public record NewRefund(
      * used up, single refunds overtake bulk refunds. Nothing else differs.
      */
     public NewRefund asBulk() {
-        return new NewRefund(key, paymentId, amount, reason, metadata, true, payment, all, seenRefundableMinor);
+        return new NewRefund(
+                key, paymentId, amount, reason, metadata, true, payment, all, seenRefundableMinor, providerFields);
     }
 
-    /** Whether {@code other} has the same payment and amount, and so would be a repeat, not a conflict, if it used this request's key. */
+    /** Whether {@code other} has the same payment and amount, as a repeat under this request's key must. */
     public boolean hasSamePaymentAndAmount(NewRefund other) {
         return paymentId.equals(other.paymentId)
                 && amount.equals(other.amount)
                 && (payment == null || other.payment == null || payment.isSameAtProviderAs(other.payment));
     }
 
-    /** Omits reason and metadata, which may hold personal data. */
+    /** Omits reason, metadata and provider fields, which may hold personal data. */
     @Override
     public String toString() {
         return "refund " + key + ": " + (all ? "all that is left" : amount) + " of " + paymentId;

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One page of {@link RefundClient#outcomes}. Immutable.
  *
- * @param refunds those that have ended or got another outcome, as they are now and without reason and metadata. A refund can be on several
+ * @param refunds those that have ended or got another outcome, as they are now and without reason, metadata and provider fields. A refund can be on several
  *     pages. The list can be empty although more pages follow
  * @param nextCursor what to pass for the next page, now or later. Store it once this page is handled
  * @param hasMore whether the next page can be read at once

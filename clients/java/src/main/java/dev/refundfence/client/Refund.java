@@ -88,13 +88,14 @@ public record Refund(
         }
         return new Refund(
                 new NewRefund(
-                        fields.text("operation_key"),
-                        fields.text("payment_id"),
-                        new Money(fields.integer("amount_minor"), currency),
-                        fields.optionalText("reason"),
-                        fields.textMap("metadata"),
-                        fields.isTrue("bulk"),
-                        null),
+                                fields.text("operation_key"),
+                                fields.text("payment_id"),
+                                new Money(fields.integer("amount_minor"), currency),
+                                fields.optionalText("reason"),
+                                fields.textMap("metadata"),
+                                fields.isTrue("bulk"),
+                                null)
+                        .withProviderFields(fields.object("provider_fields").values()),
                 state,
                 state == State.SUCCEEDED
                         ? new Money(

@@ -1,7 +1,7 @@
 package dev.refundfence.spring;
 
 /**
- * A refund's key was used before for another payment or amount, or a payment's id for another payment. That is a bug in the caller, and the
+ * A refund's key was used before for another payment, amount or provider fields, or a payment's id for another payment. That is a bug in the caller, and the
  * first request stays in effect.
  */
 public final class KeyReusedException extends RuntimeException {

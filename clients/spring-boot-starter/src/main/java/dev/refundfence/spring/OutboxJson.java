@@ -5,6 +5,7 @@ import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.refund.ProviderFields;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -31,6 +32,7 @@ final class OutboxJson {
         body.put("key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
+        body.put("provider_fields", refund.providerFields().isEmpty() ? null : refund.providerFields());
         body.put("bulk", refund.bulk());
         body.put("all", refund.all() ? true : null);
         body.put("seen_refundable_minor", refund.seenRefundableMinor());
@@ -68,7 +70,8 @@ final class OutboxJson {
                 Boolean.TRUE.equals(body.get("bulk")),
                 body.get("payment") instanceof String payment ? parsePayment(payment) : null,
                 Boolean.TRUE.equals(body.get("all")),
-                body.get("seen_refundable_minor") instanceof Number seen ? seen.longValue() : null);
+                body.get("seen_refundable_minor") instanceof Number seen ? seen.longValue() : null,
+                body.get("provider_fields") instanceof Map<?, ?> fields ? ProviderFields.copyOf(fields) : Map.of());
     }
 
     private static EarlierRefund parseEarlierRefund(Map<?, ?> entry) {

@@ -85,14 +85,14 @@ public final class Refunds {
      * Requests a refund. Its {@link NewRefund#payment}, if set, is registered when the request is sent. It overtakes
      * waiting rows unless it is {@link NewRefund#asBulk bulk}.
      *
-     * @throws KeyReusedException if the key was used for another payment or amount
+     * @throws KeyReusedException if the key was used for another payment or amount, or with other provider fields
      */
     public void request(NewRefund refund) {
         NewRefund stored = OutboxJson.parseRefund(addRowAndWakeRelay(
                 Outbox.KIND_REFUND, refund.key(), refund.paymentId(), OutboxJson.toJson(refund), !refund.bulk()));
-        if (!stored.hasSamePaymentAndAmount(refund)) {
-            throw new KeyReusedException(
-                    "this is " + refund + ", but its key already names " + stored + ", which may be paid");
+        if (!stored.hasSamePaymentAndAmount(refund) || !stored.providerFields().equals(refund.providerFields())) {
+            throw new KeyReusedException("this is " + refund + ", but its key already names " + stored
+                    + ", which may be paid; a repeat needs the same payment, amount and provider fields");
         }
         // The refund's row keeps the first request. If this repeat adds a payment, or more refunds made by other
         // systems, they are stored as a separate payment registration.

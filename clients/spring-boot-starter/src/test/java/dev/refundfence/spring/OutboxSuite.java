@@ -490,6 +490,19 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void provider_fields_are_delivered_and_belong_to_their_key() {
+        var request = new NewRefund("one", "pay", euros(30))
+                .withProviderFields(Map.of("lineItems", List.of(Map.of("quantity", 1))));
+        commit(() -> refunds.request(request));
+        commit(() -> refunds.request(request));
+        assertThatThrownBy(() -> request("one", 30)).isInstanceOf(KeyReusedException.class);
+
+        relay.drain();
+
+        assertThat(service.paidRefunds()).containsExactly(request);
+    }
+
+    @Test
     void only_a_request_that_was_refused_as_wrong_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));

@@ -397,7 +397,7 @@ record BatchAcceptance(
                 new RefundKey(new Caller(batch.getCaller()), asked.key()),
                 checked.getPaymentId(),
                 line.amount(),
-                new ValidRefundRequest.Extras(asked.reason(), asked.metadata(), true),
+                asked.extras(),
                 asked.payment(),
                 asked.amountMinor() == null,
                 null);

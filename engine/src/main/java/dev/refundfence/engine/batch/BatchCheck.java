@@ -381,13 +381,7 @@ final class BatchCheck {
         var amount = new Money(amountMinor, verdict.getCurrency());
         var key = stored == null ? new RefundKey(caller, line.key()) : Jobs.key(stored);
         var request = new ValidRefundRequest(
-                key,
-                row.getPaymentId(),
-                amount,
-                ValidRefundRequest.Extras.NONE,
-                null,
-                line.amountMinor() == null,
-                null);
+                key, row.getPaymentId(), amount, line.extras(), null, line.amountMinor() == null, null);
         if (stored == null) {
             checkNewRefund(request, payment, verdict);
         } else if (SuccessorKeys.hasEndedUnpaid(stored)) {

@@ -1,13 +1,24 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.refund.ProviderFields;
 import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One line of an uploaded file, as its parser has read it. Immutable. */
 public sealed interface BatchLine {
+    /** Begins the name of a column that holds a provider field, such as {@code provider_fields.reverse_transfer}. */
+    String PROVIDER_FIELD_PREFIX = "provider_fields.";
+
+    /** The value of a cell in such a column: a boolean for true or false, which a spreadsheet writes in capitals, and otherwise a text. */
+    static Object providerFieldValue(String cell) {
+        return cell.matches("(?i)true|false") ? Boolean.valueOf(cell) : cell;
+    }
+
     /** The line's number as a spreadsheet shows it; the header is line 1. */
     long number();
 
@@ -48,6 +59,7 @@ public sealed interface BatchLine {
      * @param payment the payment to register under {@code paymentId}; null if the line has no provider columns, so that its payment must be
      *     registered already
      * @param reason at most 500 characters; null if none
+     * @param providerFields empty if there are none
      */
     record Request(
             OperationKey key,
@@ -56,13 +68,32 @@ public sealed interface BatchLine {
             @Nullable String currency,
             @Nullable ValidPaymentRequest payment,
             @Nullable String reason,
-            Map<String, String> metadata) {
+            Map<String, String> metadata,
+            Map<String, Object> providerFields) {
         public Request {
             metadata = Map.copyOf(metadata);
+            // The JSON of a line that version 0.1.0 has stored lacks this field.
+            providerFields = ProviderFields.copyOf(Objects.requireNonNullElse(providerFields, Map.of()));
+        }
+
+        /** Without provider fields. */
+        public Request(
+                OperationKey key,
+                String paymentId,
+                @Nullable Long amountMinor,
+                @Nullable String currency,
+                @Nullable ValidPaymentRequest payment,
+                @Nullable String reason,
+                Map<String, String> metadata) {
+            this(key, paymentId, amountMinor, currency, payment, reason, metadata, Map.of());
+        }
+
+        ValidRefundRequest.Extras extras() {
+            return new ValidRefundRequest.Extras(reason, metadata, true, providerFields);
         }
 
         Request withKey(OperationKey other) {
-            return new Request(other, paymentId, amountMinor, currency, payment, reason, metadata);
+            return new Request(other, paymentId, amountMinor, currency, payment, reason, metadata, providerFields);
         }
     }
 }

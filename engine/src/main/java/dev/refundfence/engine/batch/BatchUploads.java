@@ -171,10 +171,15 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    // Equal for two lines that ask for the same refund. As for a single request, reason and metadata are not compared.
+    // Equal for two lines that ask for the same refund. Reason and metadata are not compared: the first line's are
+    // kept.
     private static String fingerprint(BatchLine.Request request) {
-        List<@Nullable Object> values =
-                Arrays.asList(request.paymentId(), request.amountMinor(), request.currency(), request.payment());
+        List<@Nullable Object> values = Arrays.asList(
+                request.paymentId(),
+                request.amountMinor(),
+                request.currency(),
+                request.payment(),
+                request.providerFields());
         return Sha256.hex(BatchRows.toJson(values)).substring(0, 32);
     }
 

@@ -39,7 +39,7 @@ public record LineResult(
     /** The code of a line whose key is also on another line, which may be another refund. */
     public static final String KEY_REPEATED = "key_repeated";
 
-    /** The code of a line whose key already names a refund of another payment or amount. */
+    /** The code of a line whose key already names a refund of another payment or amount, or with other fields for the provider. */
     public static final String KEY_CONFLICT = "operation_key_conflict";
 
     /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */

@@ -86,7 +86,10 @@ public final class Jobs {
                 new SendRequest.CallerFields(
                         row.getPaymentId(),
                         row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
-                        metadata(row.getOperationKey(), row.getMetadata())));
+                        metadata(row.getOperationKey(), row.getMetadata()),
+                        row.getSendsMetadata(),
+                        SentFields.providerFields(row.getOperationKey(), row.getProviderFields()),
+                        row.getWithoutReversal()));
     }
 
     public static Map<String, String> metadata(String operationKey, @Nullable String json) {

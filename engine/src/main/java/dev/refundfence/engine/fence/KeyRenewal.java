@@ -13,6 +13,8 @@ import dev.refundfence.provider.ProviderOutcome;
  * paid under it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. The key is kept while
  * a send with it has no known outcome. After a database failover the next key may have been used already: see
  * {@link dev.refundfence.engine.trust.rules.DatabaseTrust.LostKeys}.
+ *
+ * <p>A refund that operators send without its reversal gets the next key too, because a provider refuses a known key with other parameters.
  */
 final class KeyRenewal {
 
@@ -23,13 +25,17 @@ final class KeyRenewal {
      * before the attempt number is raised and the row is written.
      */
     static void renewIfUsedUp(LockedRefund refund) {
-        RefundJobsRecord row = refund.row;
         if (isKeyUsedUp(refund) && !mayRefundHaveBeenPaid(refund)) {
-            row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
-            row.setKeyRenewedAfterAttempt(row.getAttempt());
-            row.setSentRequest(null);
-            row.setProviderRefundId(null);
+            renew(refund.row);
         }
+    }
+
+    /** Replaces the key of a locked row, so that its request is rendered anew. No send under the old key may have paid, or still pay. */
+    static void renew(RefundJobsRecord row) {
+        row.setProviderKey(new ProviderKey(row.getProviderKey()).next().value());
+        row.setKeyRenewedAfterAttempt(row.getAttempt());
+        row.setSentRequest(null);
+        row.setProviderRefundId(null);
     }
 
     private static boolean isKeyUsedUp(LockedRefund refund) {

@@ -15,6 +15,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,9 @@ final class SendFactsReader {
         Long known = withoutPayment == SendFacts.RefundWithoutPayment.NONE
                 ? refund.books().confirmedRefundedMinor()
                 : null;
+        SendRequest send = refund.sendRequest();
         return PaymentTables.toPayment(refund.payment.row())
-                .query(refund.row.getAmountMinor(), refund.sendRequest().providerKey(), known);
+                .query(refund.row.getAmountMinor(), send.providerKey(), known)
+                .withCallerFields(send.callerFields());
     }
 }

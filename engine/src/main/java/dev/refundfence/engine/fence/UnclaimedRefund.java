@@ -68,6 +68,13 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_again");
     }
 
+    /** Ends the review with a send that takes nothing back from the payment's seller. The provider must have declined every send. */
+    public void sendWithoutReversal() {
+        refund.row.setWithoutReversal(true);
+        KeyRenewal.renew(refund.row);
+        makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
+    }
+
     /** Ends the review with a send, because the suspected duplicate paid for something else. */
     public void sendAsAlsoOwed() {
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");

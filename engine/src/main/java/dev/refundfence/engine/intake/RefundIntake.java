@@ -19,6 +19,7 @@ import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -131,10 +132,13 @@ public final class RefundIntake {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
-                    "operation_key_conflict: refund {} is stored with request hash {} and was requested with {}",
+                    "operation_key_conflict: refund {} is stored with request hash {} and was requested with {}{}",
                     request.key(),
                     conflict.storedHash(),
-                    conflict.givenHash());
+                    conflict.givenHash(),
+                    conflict.storedHash().equals(conflict.givenHash())
+                            ? ", but with other fields for the provider"
+                            : "");
         }
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
@@ -487,6 +491,7 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
         RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
+        SentFields.store(row, request.extras(), contract.fields().sendsMetadata());
         if (operator != null && batch == null) {
             OperatorActions.record(
                     sql,
@@ -620,6 +625,8 @@ public final class RefundIntake {
         row.setReason(request.extras().reason());
         row.setMetadata(metadata.isEmpty() ? null : metadata.toString());
         row.setBulk(request.extras().bulk());
+        row.setSendsMetadata(false);
+        row.setWithoutReversal(false);
         row.setNamedByProviderPaymentId(
                 request.payment() != null && !request.payment().paymentId().equals(request.paymentId()));
         row.setProvider(payment.row().getProvider());
@@ -645,8 +652,9 @@ public final class RefundIntake {
      */
     public static boolean isRepeatOf(RefundJobsRecord stored, ValidRefundRequest request) {
         String hash = request.hash();
-        return hash.equals(stored.getRequestHash())
+        boolean isSameMoney = hash.equals(stored.getRequestHash())
                 || hash.equals(Jobs.request(stored).hash());
+        return isSameMoney && SentFields.areSame(stored, request.extras());
     }
 
     private static AcceptAnswer answerForStoredKey(

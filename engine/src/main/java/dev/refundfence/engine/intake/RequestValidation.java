@@ -36,7 +36,12 @@ final class RequestValidation {
                             + "); ask again with the same key when it is");
         }
         String amount = amountError(request.amount(), payment.getCapturedMinor(), contract);
-        return amount == null ? null : new Refused(RefusalCode.AMOUNT_INVALID, amount);
+        if (amount != null) {
+            return new Refused(RefusalCode.AMOUNT_INVALID, amount);
+        }
+        String fields = contract.fields()
+                .firstError(request.extras().metadata(), request.extras().providerFields());
+        return fields == null ? null : new Refused(RefusalCode.BODY_INVALID, fields);
     }
 
     /** The message that tells the caller what is wrong with the amount; null if it is valid. */

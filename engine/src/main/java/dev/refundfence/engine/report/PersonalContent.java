@@ -226,12 +226,16 @@ public final class PersonalContent {
     private record Link(List<Table<?>> via, Condition on, boolean isIndexedFromRow) {}
 
     /**
-     * A table that has the column {@code content_since}, an index on it, and a procedure {@code erase_TABLE}.
+     * A table that has the column {@code content_since}, an index on it, and a procedure that erases a row.
      *
      * @param isInUse selects the rows whose text is still needed, whatever their payment's state
      * @param links the ways in which a row can belong to a payment. A row without a payment is erased only by age
      */
     private record ErasableTable(Table<?> table, Condition isInUse, List<Link> links) {
+
+        private String procedureName() {
+            return table.equals(REFUND_JOBS) ? "erase_refund_jobs_v2" : "erase_" + table.getName();
+        }
 
         private Field<Instant> contentSinceColumn() {
             return Objects.requireNonNull(table.field(REFUND_JOBS.CONTENT_SINCE));
@@ -278,7 +282,7 @@ public final class PersonalContent {
                 var key = DSL.list(primaryKeyColumns().stream()
                         .map(column -> DSL.val(row.get(column), column))
                         .toList());
-                sql.execute("CALL {0}({1})", DSL.name("erase_" + table.getName()), key);
+                sql.execute("CALL {0}({1})", DSL.name(procedureName()), key);
             }
             return rows.size();
         }

@@ -16,6 +16,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;
+import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.review.Reviews;
@@ -24,10 +25,12 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.refund.ValidRefundRequest;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -50,12 +53,23 @@ public record RefundQueries(Transactions transactions) {
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
 
-    /** A refund with its caller's reason and metadata, which may hold personal data. */
-    public record RefundWithExtras(RefundDetails.Refund refund, ValidRefundRequest.Extras extras) {
+    /** A refund with its caller's reason, metadata and provider fields, which may hold personal data. */
+    public record RefundWithExtras(
+            RefundDetails.Refund refund, ValidRefundRequest.Extras extras, boolean sendsMetadata) {
 
-        /** Without the reason and the metadata. */
+        /** What goes to the provider with the refund: the provider fields, and then the labels as {@code metadata.NAME}. */
+        public Map<String, Object> sentFields() {
+            Map<String, Object> sent = new LinkedHashMap<>(extras.providerFields());
+            if (sendsMetadata) {
+                new TreeMap<>(extras.metadata()).forEach((name, value) -> sent.put("metadata." + name, value));
+            }
+            return sent;
+        }
+
+        /** Without the reason, the metadata and the provider fields. */
         public RefundWithExtras withoutText() {
-            return new RefundWithExtras(refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()));
+            return new RefundWithExtras(
+                    refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()), sendsMetadata);
         }
     }
 
@@ -76,7 +90,12 @@ public record RefundQueries(Transactions transactions) {
         Map<String, String> metadata = Jobs.metadata(refund.operationKey(), row.get(REFUND_JOBS.METADATA));
         return new RefundWithExtras(
                 refund,
-                new ValidRefundRequest.Extras(row.get(REFUND_JOBS.REASON), metadata, row.get(REFUND_JOBS.BULK)));
+                new ValidRefundRequest.Extras(
+                        row.get(REFUND_JOBS.REASON),
+                        metadata,
+                        row.get(REFUND_JOBS.BULK),
+                        SentFields.providerFields(refund.operationKey(), row.get(REFUND_JOBS.PROVIDER_FIELDS))),
+                row.get(REFUND_JOBS.SENDS_METADATA));
     }
 
     /** Null if there is no such refund. */

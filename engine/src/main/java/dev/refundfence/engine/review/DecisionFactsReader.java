@@ -154,6 +154,7 @@ final class DecisionFactsReader {
                 row.getCancelRequested(),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),
+                row.getSentRequest(),
                 toSendHistory(history),
                 history.observations().stream()
                         .map(seen -> new RefundUnderReview.Report(seen.id(), seen.outcome(), seen.providerRefundId()))

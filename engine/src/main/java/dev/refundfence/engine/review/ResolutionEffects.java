@@ -129,6 +129,7 @@ record ResolutionEffects(
         switch (proposed.resolution()) {
             case LOOK_UP_AGAIN -> decided.lookUpAgain();
             case SEND_AGAIN -> decided.sendAgain(rules.contract());
+            case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
                 recordSuspectsAsNotDuplicates();
                 if (rules.isInReviewAsPossibleDuplicate()) {

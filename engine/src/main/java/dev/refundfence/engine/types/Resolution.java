@@ -11,6 +11,8 @@ public enum Resolution implements ProposalKind {
     SEND,
     /** Send the refund again, under the same idempotency key, or under a new one if the provider would only repeat its refusal. */
     SEND_AGAIN,
+    /** The provider has refused a refund that takes money back from the payment's seller. Send it without that, under a new key. */
+    SEND_WITHOUT_REVERSAL,
     /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
     ALREADY_PAID,
     /** The outflows that looked like duplicates of this refund paid for something else. If they caused its review, the refund is sent. */
@@ -46,6 +48,9 @@ public enum Resolution implements ProposalKind {
 
     /** Whether one request may apply it to many refunds. The other resolutions depend on the facts of a single refund. */
     public boolean isAllowedInBulk() {
-        return this == LOOK_UP_AGAIN || this == SEND_AGAIN || this == CONFIRM_NOTHING_MOVED;
+        return this == LOOK_UP_AGAIN
+                || this == SEND_AGAIN
+                || this == SEND_WITHOUT_REVERSAL
+                || this == CONFIRM_NOTHING_MOVED;
     }
 }

@@ -209,6 +209,10 @@ class SchemaTest {
                         DROP COLUMN source_line, DROP COLUMN recount_line, DROP COLUMN recount_unpaid, DROP COLUMN counted_failures""");
             old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN first_asked_at, DROP COLUMN shown_outside_minor");
             old.asOwner("ALTER TABLE refund_jobs DROP COLUMN first_asked_at, DROP COLUMN confirmed_outside_minor");
+            old.asOwner("""
+                    ALTER TABLE refund_jobs DROP COLUMN provider_fields, DROP COLUMN sends_metadata, DROP COLUMN sent_fields_hash,
+                        DROP COLUMN without_reversal""");
+            old.asOwner("CREATE PROCEDURE erase_refund_jobs(row_id BIGINT) DO row_id");
             old.asOwner("UPDATE refund_jobs SET batch_id = 1, uploaded_at = created_at WHERE id IN (%d, %d)"
                     .formatted(callers, operators));
             old.asOwner("""

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the caller and its idempotency key (operation key) for this refund
  * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
  * @param amount with {@code all}, zero until the amount is worked out
- * @param extras fields that a repeated request may change without a conflict; the first request's values are kept
+ * @param extras the fields that do not say how much of which payment is refunded
  * @param payment a payment to register before the refund is stored; null if it is registered already. After registering it, {@code
  *     paymentId} is the id under which the payment is stored
  * @param all whether the request is for all that is left of the payment
@@ -40,18 +40,27 @@ public record ValidRefundRequest(
     }
 
     /**
-     * The fields that a repeated request may change without a conflict.
+     * A repeated request must have the same values in those of these fields that go to the provider: {@code providerFields}, and
+     * {@code metadata} if the account sends it. It may change the others, and the first request's values are kept.
      *
      * @param reason the caller's free text; null if none
      * @param metadata the caller's own labels; may be empty
      * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
+     * @param providerFields see {@link ProviderFields}; may be empty
      */
-    public record Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
+    public record Extras(
+            @Nullable String reason, Map<String, String> metadata, boolean bulk, Map<String, Object> providerFields) {
 
         public static final Extras NONE = new Extras(null, Map.of(), false);
 
         public Extras {
             metadata = Map.copyOf(metadata);
+            providerFields = ProviderFields.copyOf(providerFields);
+        }
+
+        /** Without provider fields. */
+        public Extras(@Nullable String reason, Map<String, String> metadata, boolean bulk) {
+            this(reason, metadata, bulk, Map.of());
         }
     }
 
@@ -71,7 +80,7 @@ public record ValidRefundRequest(
     }
 
     /**
-     * The SHA-256 of payment, amount and currency, in lower-case hex. The same key with the same hash is a repeat. A request for all that
+     * The SHA-256 of payment, amount and currency, in lower-case hex. A repeat has the same hash, and see {@link Extras}. A request for all that
      * is left has the word "all" as its amount. The seen balance is left out, because the request itself changes the balance.
      */
     public String hash() {

@@ -165,6 +165,23 @@ public final class Json {
         return copy;
     }
 
+    /** A copy in which each object called {@code parent}, at any depth, has only the named fields. */
+    public Json retainEverywhere(List<String> names, String parent) {
+        Json copy = new Json(node.deepCopy());
+        for (JsonNode found : copy.node.findValues(parent)) {
+            if (found instanceof ObjectNode object) {
+                object.retain(names);
+            }
+        }
+        return copy;
+    }
+
+    /** A copy with these fields, such as a refund's provider fields; unchanged if this is no object. */
+    public Json withAll(Map<String, Object> fields) {
+        ObjectNode added = MAPPER.valueToTree(fields);
+        return node instanceof ObjectNode object ? new Json(object.deepCopy().setAll(added)) : this;
+    }
+
     /** A copy with this string field; unchanged if this is no object. */
     public Json with(String name, String text) {
         return node instanceof ObjectNode object ? new Json(object.deepCopy().put(name, text)) : this;

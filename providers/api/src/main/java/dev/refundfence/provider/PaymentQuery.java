@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
  *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
  * @param registeredAmount the payment's amount as the calling service has registered it with us; null if unknown
+ * @param callerFields those of the refund that is about to be sent; empty if there is none
  */
 public record PaymentQuery(
         String provider,
@@ -22,7 +23,28 @@ public record PaymentQuery(
         Money amount,
         @Nullable ProviderKey key,
         @Nullable Long knownRefundedMinor,
-        @Nullable Money registeredAmount) {
+        @Nullable Money registeredAmount,
+        SendRequest.CallerFields callerFields) {
+
+    /** With empty caller fields. */
+    public PaymentQuery(
+            String provider,
+            String account,
+            String providerPaymentId,
+            Money amount,
+            @Nullable ProviderKey key,
+            @Nullable Long knownRefundedMinor,
+            @Nullable Money registeredAmount) {
+        this(
+                provider,
+                account,
+                providerPaymentId,
+                amount,
+                key,
+                knownRefundedMinor,
+                registeredAmount,
+                SendRequest.CallerFields.NONE);
+    }
 
     /** For a provider that finds a payment without being told its amount. */
     public PaymentQuery(
@@ -33,5 +55,11 @@ public record PaymentQuery(
             @Nullable ProviderKey key,
             @Nullable Long knownRefundedMinor) {
         this(provider, account, providerPaymentId, amount, key, knownRefundedMinor, null);
+    }
+
+    /** A copy for the send of a refund with these fields. */
+    public PaymentQuery withCallerFields(SendRequest.CallerFields fields) {
+        return new PaymentQuery(
+                provider, account, providerPaymentId, amount, key, knownRefundedMinor, registeredAmount, fields);
     }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param capabilities whether we can rely on the provider's webhooks, and which amounts it takes
  * @param account when the provider's daily batch keeps us from sending, and who else refunds on the merchant's account
+ * @param fields what a caller may add to a refund for this provider
  */
 public record ProviderContract(
         KeyPromise key,
@@ -30,7 +31,8 @@ public record ProviderContract(
         TimeLimits timeLimits,
         HttpLimits httpLimits,
         Capabilities capabilities,
-        AccountTerms account) {
+        AccountTerms account,
+        RefundFields fields) {
 
     /**
      * A contract that finds refunds only by the rise of the payment's refunded total ({@link LookupWay#DIFFERENCE}) must have no other way
@@ -58,7 +60,7 @@ public record ProviderContract(
             TimeLimits timeLimits,
             HttpLimits httpLimits,
             Capabilities capabilities) {
-        this(key, lookup, timeLimits, httpLimits, capabilities, AccountTerms.DEFAULT);
+        this(key, lookup, timeLimits, httpLimits, capabilities, AccountTerms.DEFAULT, RefundFields.NONE);
     }
 
     /**
@@ -77,27 +79,31 @@ public record ProviderContract(
             new Capabilities(false, false, Map.of()));
 
     public ProviderContract with(KeyPromise promised) {
-        return new ProviderContract(promised, lookup, timeLimits, httpLimits, capabilities, account);
+        return new ProviderContract(promised, lookup, timeLimits, httpLimits, capabilities, account, fields);
     }
 
     public ProviderContract with(LookupPromise promised) {
-        return new ProviderContract(key, promised, timeLimits, httpLimits, capabilities, account);
+        return new ProviderContract(key, promised, timeLimits, httpLimits, capabilities, account, fields);
     }
 
     public ProviderContract with(TimeLimits promised) {
-        return new ProviderContract(key, lookup, promised, httpLimits, capabilities, account);
+        return new ProviderContract(key, lookup, promised, httpLimits, capabilities, account, fields);
     }
 
     public ProviderContract with(HttpLimits promised) {
-        return new ProviderContract(key, lookup, timeLimits, promised, capabilities, account);
+        return new ProviderContract(key, lookup, timeLimits, promised, capabilities, account, fields);
     }
 
     public ProviderContract with(Capabilities promised) {
-        return new ProviderContract(key, lookup, timeLimits, httpLimits, promised, account);
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, promised, account, fields);
     }
 
     public ProviderContract with(AccountTerms promised) {
-        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, promised);
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, promised, fields);
+    }
+
+    public ProviderContract with(RefundFields declared) {
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, account, declared);
     }
 
     /** What the provider does when it receives the same idempotency key and parameters again. */

@@ -50,6 +50,9 @@ public record ProviderSettings(
         values = values.entrySet().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         setting -> normalizeKey(setting.getKey()), Map.Entry::getValue, (first, later) -> first));
+        if ("true".equals(values.get(normalizeKey(RefundLabels.SEND_METADATA)))) {
+            contract = contract.with(contract.fields().sendingMetadata());
+        }
     }
 
     /** Settings whose requests count towards no rate limit. */

@@ -3,31 +3,36 @@ package dev.refundfence.provider;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.SendRequest.CallerFields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The caller's order number and refund reason, as far as the settings {@code order-number-from} and {@code send-reason}
- * let them reach the provider. Each is one line of text, and empty if it is not to be sent. They may hold personal
- * data. Immutable.
+ * The caller's order number, refund reason and metadata, as far as the settings {@code order-number-from}, {@code send-reason} and {@code
+ * send-metadata} let them reach the provider. Each is empty if it is not to be sent. The first two are one line of text, and the metadata is
+ * sorted by key. They may hold personal data. Immutable.
  */
-public record RefundLabels(String orderNumber, String reason) {
+public record RefundLabels(String orderNumber, String reason, Map<String, String> metadata) {
 
     private static final String ORDER_NUMBER_FROM = "order-number-from";
     private static final String SEND_REASON = "send-reason";
+    static final String SEND_METADATA = "send-metadata";
     private static final String METADATA_PREFIX = "metadata.";
 
     /** The keys of these settings. No {@link ProviderType#settingKeys} needs to list them. */
-    public static final Set<String> SETTING_KEYS = Set.of(ORDER_NUMBER_FROM, SEND_REASON);
+    public static final Set<String> SETTING_KEYS = Set.of(ORDER_NUMBER_FROM, SEND_REASON, SEND_METADATA);
 
     /** Replaces line breaks and other control characters, which PayPal refuses, with a blank. */
     public RefundLabels {
         orderNumber = oneLine(orderNumber);
         reason = oneLine(reason);
+        metadata = Collections.unmodifiableMap(new TreeMap<>(metadata));
     }
 
-    /** The order number and reason to put into the refund's request, as the settings select them. The settings must be valid. */
+    /** The labels to put into the refund's request, as the settings select them. The settings must be valid. */
     public static RefundLabels of(SendRequest send, ProviderSettings settings) {
         CallerFields fields = send.callerFields();
         String source = settings.get(ORDER_NUMBER_FROM);
@@ -37,33 +42,48 @@ public record RefundLabels(String orderNumber, String reason) {
             case "operation-key" -> send.key().operationKey().value();
             default -> fields.metadata().getOrDefault(source.substring(METADATA_PREFIX.length()), "");
         };
-        return new RefundLabels(orderNumber, settings.get(SEND_REASON).equals("true") ? fields.reason() : "");
+        boolean sendsMetadata =
+                fields.sendsMetadata() && settings.contract().fields().sendsMetadata();
+        return new RefundLabels(
+                orderNumber,
+                settings.get(SEND_REASON).equals("true") ? fields.reason() : "",
+                sendsMetadata ? fields.metadata() : Map.of());
     }
 
     /**
-     * Every pair of order number and reason that any settings could select for this refund. A resend must repeat the first request even if
+     * All labels that any settings could select for this refund. A resend must repeat the first request even if
      * the settings have changed since, so {@link ProviderGateway#isRequestFor} accepts a request with any of these.
      */
     public static Stream<RefundLabels> underAnySettings(SendRequest send) {
         CallerFields fields = send.callerFields();
+        List<Map<String, String>> metadata =
+                fields.sendsMetadata() ? List.of(Map.of(), fields.metadata()) : List.of(Map.of());
         return Stream.concat(
                         Stream.of(
                                 "",
                                 fields.paymentId(),
                                 send.key().operationKey().value()),
                         fields.metadata().values().stream())
-                .flatMap(number -> Stream.of(new RefundLabels(number, ""), new RefundLabels(number, fields.reason())));
+                .flatMap(number -> Stream.of("", fields.reason())
+                        .flatMap(reason -> metadata.stream().map(sent -> new RefundLabels(number, reason, sent))));
     }
 
-    /** Validates {@code order-number-from} and {@code send-reason}. Errors are worded like those of {@link ProviderType#validate}. */
+    /** Validates the three settings. Errors are worded like those of {@link ProviderType#validate}. */
     public static List<String> validate(ProviderType type, ProviderSettings settings) {
+        List<String> errors = new ArrayList<>();
+        if (!settings.get(SEND_METADATA).matches("(true|false)?")) {
+            errors.add(SEND_METADATA + " must be true or false");
+        } else if (settings.get(SEND_METADATA).equals("true")
+                && type.contract().fields().metadataLimits() == null) {
+            errors.add(SEND_METADATA + " must not be set, because we send no metadata of callers to " + type.name());
+        }
         if (!type.supportsLabels()) {
-            return Stream.of(ORDER_NUMBER_FROM, SEND_REASON)
+            Stream.of(ORDER_NUMBER_FROM, SEND_REASON)
                     .filter(key -> !settings.get(key).matches("(false)?"))
                     .map(key -> key + " must not be set, because a refund at " + type.name() + " has no field for it")
-                    .toList();
+                    .forEach(errors::add);
+            return errors;
         }
-        List<String> errors = new ArrayList<>();
         if (!settings.get(ORDER_NUMBER_FROM).matches("(payment-id|operation-key|metadata\\..+)?")) {
             errors.add(
                     ORDER_NUMBER_FROM + " must be payment-id, operation-key, or a label such as metadata.order_number");

@@ -57,6 +57,8 @@ public enum ReviewReason implements LowerCaseEnum {
     INSUFFICIENT_BALANCE,
     /** The provider declined every send for a cause that can be fixed, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
+    /** The provider has refused the refund because it cannot take the seller's share back, such as a transfer that is reversed already. */
+    REVERSAL_REFUSED,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
     /**

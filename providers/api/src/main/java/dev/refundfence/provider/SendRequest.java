@@ -3,6 +3,7 @@ package dev.refundfence.provider;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.ProviderFields;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -59,18 +60,41 @@ public record SendRequest(
     }
 
     /**
-     * Fields of the caller's refund request, which never change.
+     * Fields of the caller's refund request. They never change while the refund has the same provider key.
      *
      * @param paymentId the caller's own id of the payment
      * @param reason the reason for the refund. Empty if there is none, and for a refund that an operator has requested,
      *     whose reason is meant for the approver only
+     * @param sendsMetadata whether the account sent metadata when the refund was accepted. Only then was {@code metadata} validated and
+     *     approved. Take what is to be sent from {@link RefundLabels}
+     * @param providerFields values of the types that {@link RefundFields} declares, sorted by name
+     * @param withoutReversal whether operators have decided that the refund takes nothing back from the payment's seller, whatever the
+     *     provider fields and the settings say
      */
-    public record CallerFields(String paymentId, String reason, Map<String, String> metadata) {
+    public record CallerFields(
+            String paymentId,
+            String reason,
+            Map<String, String> metadata,
+            boolean sendsMetadata,
+            Map<String, Object> providerFields,
+            boolean withoutReversal) {
 
         public static final CallerFields NONE = new CallerFields("", "", Map.of());
 
         public CallerFields {
             metadata = Map.copyOf(metadata);
+            providerFields = ProviderFields.copyOf(providerFields);
+        }
+
+        /** Without provider fields, and with metadata that is not sent. */
+        public CallerFields(String paymentId, String reason, Map<String, String> metadata) {
+            this(paymentId, reason, metadata, false, Map.of(), false);
+        }
+
+        /** Omits the fields that may hold personal data. */
+        @Override
+        public String toString() {
+            return "CallerFields[paymentId=" + paymentId + "]";
         }
     }
 }

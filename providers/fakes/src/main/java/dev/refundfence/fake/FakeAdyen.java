@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ public final class FakeAdyen extends FakeProvider {
             Set.of("FRAUD", "CUSTOMER REQUEST", "RETURN", "DUPLICATE", "OTHER");
     private static final Map<String, Integer> NON_ISO_DECIMALS = Map.of("CLP", 2, "ISK", 2, "CVE", 0, "IDR", 0);
 
+    private final Set<String> klarnaPayments = new HashSet<>();
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();
     private final Map<String, String> refusalReasonByPayment = new HashMap<>();
 
@@ -150,6 +152,12 @@ public final class FakeAdyen extends FakeProvider {
                 "true"));
     }
 
+    /** Adds a payment by Klarna, whose partial refunds need {@code lineItems}. */
+    public synchronized void captureAtKlarna(String payment, long captured, String currency) {
+        capture(payment, captured, currency);
+        klarnaPayments.add(payment);
+    }
+
     @Override
     boolean isAuthenticated(Request request) {
         return request.header("x-api-key").equals(API_KEY) && !violates(ContractViolation.REFUSES_CREDENTIALS);
@@ -172,10 +180,16 @@ public final class FakeAdyen extends FakeProvider {
                 minor,
                 currency,
                 Map.of(
-                        "reference", body.path("reference").asString(),
+                        "reference",
+                        body.path("reference").asString(),
                         "merchantRefundReason",
-                                body.path("merchantRefundReason").asString("OTHER"),
-                        "merchantAccount", body.path("merchantAccount").asString()));
+                        body.path("merchantRefundReason").asString("OTHER"),
+                        "merchantAccount",
+                        body.path("merchantAccount").asString(),
+                        "store",
+                        body.path("store").asString(),
+                        "lineItems",
+                        body.path("lineItems").toString()));
     }
 
     @Override
@@ -189,6 +203,11 @@ public final class FakeAdyen extends FakeProvider {
         }
         if (!payments.containsKey(send.payment())) {
             return error(422, "167", "validation");
+        }
+        if (klarnaPayments.contains(send.payment())
+                && send.amount() < payment(send.payment()).captured()
+                && send.references().getOrDefault("lineItems", "").isEmpty()) {
+            return error(422, "113", "validation");
         }
         String reason = nextRefusalByPayment.containsKey(send.payment())
                 ? nextRefusalByPayment.remove(send.payment())

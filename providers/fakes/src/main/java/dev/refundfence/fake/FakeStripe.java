@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A fake of Stripe. It stores every reply under its idempotency key for a day, errors included. A payment {@code pi_7}
@@ -33,6 +34,7 @@ public final class FakeStripe extends FakeProvider {
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
     private final Map<String, Long> overstatementByPayment = new HashMap<>();
+    private final Set<String> paymentsWithReversedTransfer = new HashSet<>();
     private final Set<String> failedChargeIds = new HashSet<>();
     private @Nullable String balanceJson;
 
@@ -98,6 +100,11 @@ public final class FakeStripe extends FakeProvider {
             String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
         applicationFees.put(payment, applicationFee);
+    }
+
+    /** The platform takes the whole transfer of this destination charge back from the seller, without a refund. */
+    public synchronized void reverseTransfer(String payment) {
+        paymentsWithReversedTransfer.add(payment);
     }
 
     /** This payment's refunds are shown in another currency than the payment. */
@@ -220,6 +227,15 @@ public final class FakeStripe extends FakeProvider {
         boolean reversesTransfer = "true".equals(fields.get("reverse_transfer"));
         if (reversesTransfer && !applicationFees.containsKey(send.payment())) {
             return "Cannot reverse transfer on charge ch_1 because it does not have an associated transfer.";
+        }
+        if (reversesTransfer && paymentsWithReversedTransfer.contains(send.payment())) {
+            return "The transfer tr_1 is already fully reversed.";
+        }
+        List<String> metadata = fields.keySet().stream()
+                .filter(name -> name.startsWith("metadata["))
+                .toList();
+        if (metadata.size() > 50 || !metadata.stream().allMatch(name -> name.matches("metadata\\[[^\\[\\]]{1,40}]"))) {
+            return "Metadata can have up to 50 keys, each of up to 40 characters and without square brackets";
         }
         if ("true".equals(fields.get("refund_application_fee"))
                 && (!reversesTransfer || applicationFees.getOrDefault(send.payment(), 0L) == 0)) {
@@ -383,10 +399,12 @@ public final class FakeStripe extends FakeProvider {
     }
 
     private String refundJson(Refund refund) {
-        String metadata = Stream.of("provider_key", "operation_key")
-                .filter(name -> refund.references().containsKey("metadata[" + name + "]"))
-                .map(name -> "\"" + name + "\":\"" + refund.references().get("metadata[" + name + "]") + "\"")
-                .collect(Collectors.joining(",", "{", "}"));
+        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
+        new TreeMap<>(refund.references()).forEach((name, value) -> {
+            if (name.startsWith("metadata[")) {
+                metadata.put(name.substring("metadata[".length(), name.length() - 1), value);
+            }
+        });
         // To keep the fake simple, only refunds added by refundByOtherSystem have "created" and "balance_transaction".
         String createdAndTransactionFields = refund.references().equals(OTHER_SYSTEM_REFERENCES)
                 ? "\"created\":%s,\"balance_transaction\":\"txn_%s\","

@@ -173,6 +173,11 @@ public abstract class ProviderRecords {
                 .toList();
     }
 
+    /** The fields that the request for each of this payment's refunds had, oldest first, by the provider's names. */
+    public synchronized List<Map<String, String>> receivedFields(String payment) {
+        return refundsOf(payment).stream().map(Refund::references).toList();
+    }
+
     /** The provider's ids of all of this payment's refunds, oldest first. */
     public synchronized List<String> refundIds(String payment) {
         return refundsOf(payment).stream().map(Refund::id).toList();

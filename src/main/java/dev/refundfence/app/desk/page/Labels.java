@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
@@ -16,12 +17,15 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Builds labels in the current user's language. Templates call the public methods as {@code @labels}. */
 @Component("labels")
@@ -78,6 +82,7 @@ public final class Labels {
         return switch (cause) {
             case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
             case "provider_unreachable", "internal_error", "refused_for_now" -> Resolution.SEND_AGAIN;
+            case "reversal_refused" -> Resolution.SEND_WITHOUT_REVERSAL;
             default -> null;
         };
     }
@@ -142,6 +147,40 @@ public final class Labels {
                 .map(StringUtils::truncate)
                 .findFirst()
                 .orElse("");
+    }
+
+    /** One text for each field that goes to a refund's provider. A flag that the desk knows is explained, and any other value is JSON. */
+    public static List<String> sentFields(Map<String, Object> fields) {
+        return fields.entrySet().stream()
+                .map(field -> sentField(field.getKey(), field.getValue()))
+                .toList();
+    }
+
+    /** The same for the provider fields in a line of a batch. */
+    public static List<String> providerFieldsOfLine(Batch batch, LineResult line) {
+        List<String> texts = new ArrayList<>();
+        for (String column : providerFieldColumns(batch)) {
+            String cell = firstCell(batch, line, column);
+            if (!cell.isEmpty()) {
+                texts.add(sentField(
+                        column.substring(BatchLine.PROVIDER_FIELD_PREFIX.length()),
+                        BatchLine.providerFieldValue(cell)));
+            }
+        }
+        return texts;
+    }
+
+    public static List<String> providerFieldColumns(Batch batch) {
+        return batch.header().stream()
+                .filter(column -> column.startsWith(BatchLine.PROVIDER_FIELD_PREFIX))
+                .toList();
+    }
+
+    private static String sentField(String name, Object value) {
+        String explanation = Boolean.TRUE.equals(value) ? "field_on." + name : "field_off." + name;
+        return value instanceof Boolean && Messages.exists(explanation)
+                ? message(explanation)
+                : name + ": " + JsonMapper.shared().writeValueAsString(value);
     }
 
     /** Why a line of a batch is refused, and how to correct it. */

@@ -30,6 +30,7 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -68,11 +69,15 @@ public record RefundViewModel(
      * What the desk shows beside a refund's {@link RefundDetails}.
      *
      * @param reason the requester's free text; null if none
+     * @param sentFields the provider fields and metadata that its request has for the provider
      * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
      * @param handled the audit entry in which an operator says what was done after the refund ended unpaid; null if there is none
      */
     public record Background(
-            @Nullable String reason, @Nullable String providerPaymentId, AuditLog.@Nullable Entry handled) {}
+            @Nullable String reason,
+            Map<String, Object> sentFields,
+            @Nullable String providerPaymentId,
+            AuditLog.@Nullable Entry handled) {}
 
     public Refund refund() {
         return details.refund();
@@ -345,7 +350,10 @@ public record RefundViewModel(
             return false;
         }
         boolean deniesPayment = List.of(
-                        Resolution.CONFIRM_NOTHING_MOVED, Resolution.PAID_ANOTHER_WAY, Resolution.SEND_AGAIN)
+                        Resolution.CONFIRM_NOTHING_MOVED,
+                        Resolution.PAID_ANOTHER_WAY,
+                        Resolution.SEND_AGAIN,
+                        Resolution.SEND_WITHOUT_REVERSAL)
                 .contains(LowerCaseEnum.parse(Resolution.class, proposal.resolution()));
         TotalsAroundSend totals = totalsAroundSend();
         if (totals != null && totals.newest() != null && isInReview()) {

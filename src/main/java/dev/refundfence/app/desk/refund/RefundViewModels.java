@@ -110,6 +110,7 @@ public final class RefundViewModels {
                 null);
         return new Background(
                 found.extras().reason(),
+                found.sentFields(),
                 payments.find(key.caller(), found.refund().paymentId())
                         .map(stored -> stored.payment().providerRef().providerPaymentId())
                         .orElse(null),

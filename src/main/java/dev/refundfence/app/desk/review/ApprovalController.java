@@ -76,12 +76,14 @@ class ApprovalController {
      * A refund that awaits its approval.
      *
      * @param reason the requester's free text; null if none
+     * @param sentFields the provider fields and metadata that go to the provider
      * @param requestedBy the operator who requested the refund; null if a calling service did
      * @param other the payment's other refunds, ours and those made elsewhere, shown as a warning that this one may be a duplicate
      */
     record HeldRefund(
             RefundDetails.Refund refund,
             @Nullable String reason,
+            Map<String, Object> sentFields,
             @Nullable String requestedBy,
             StoredPayment stored,
             OtherMoney other,
@@ -183,9 +185,11 @@ class ApprovalController {
             return null;
         }
         RefundDetails.Refund refund = details.refund();
+        RefundQueries.RefundWithExtras request = Objects.requireNonNull(refunds.find(key));
         return new HeldRefund(
                 refund,
-                Objects.requireNonNull(refunds.find(key)).extras().reason(),
+                request.extras().reason(),
+                request.sentFields(),
                 details.requestedBy(),
                 payments.find(key.caller(), refund.paymentId()).orElseThrow(),
                 reviewState.otherMoney(),

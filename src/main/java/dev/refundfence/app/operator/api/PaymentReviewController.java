@@ -130,7 +130,7 @@ class PaymentReviewController {
     record Erasure(int erasedRows) {}
 
     /**
-     * Erases the reasons, metadata, providers' replies, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
+     * Erases the reasons, metadata, provider fields, providers' replies, operators' notes and uploaded lines of a payment. Amounts, ids and keys stay. It
      * cannot be undone, and is safe to repeat.
      */
     @PostMapping("/erase")

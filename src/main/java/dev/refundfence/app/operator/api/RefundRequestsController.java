@@ -4,6 +4,7 @@ import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.http.StrictJson;
 import java.security.Principal;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -37,6 +38,7 @@ class RefundRequestsController {
      * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is refused.
      * @param currency The payment's currency.
      * @param reason Optional. A text for the approver.
+     * @param providerFields Optional. Fields for the payment's provider, such as Stripe's {@code reverse_transfer}.
      */
     record OperatorRefundBody(
             boolean dryRun,
@@ -47,7 +49,8 @@ class RefundRequestsController {
             @Nullable Boolean all,
             @Nullable Long seenRefundableMinor,
             String currency,
-            @Nullable String reason) {}
+            @Nullable String reason,
+            @Nullable Map<String, Object> providerFields) {}
 
     /** Asks for a refund in a caller's name. It is sent only after another operator has approved it. For many refunds, upload a batch. */
     @PostMapping("/refunds")
@@ -66,7 +69,8 @@ class RefundRequestsController {
                 body.currency(),
                 body.reason(),
                 all,
-                body.seenRefundableMinor());
+                body.seenRefundableMinor(),
+                body.providerFields());
         return service.request(line, body.dryRun(), operator.getName());
     }
 }

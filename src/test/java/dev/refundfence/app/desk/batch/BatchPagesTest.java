@@ -9,6 +9,7 @@ import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.metrics.StandstillMonitor;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
@@ -60,6 +61,33 @@ class BatchPagesTest {
         assertThat(ann.open(page).text()).contains("€10.00 €5.00 short", "does not cover this batch");
         set("totals = JSON_SET(totals, '$[0].balanceMinor', 1500)");
         assertThat(ann.open(page).text()).contains("Enough").doesNotContain("does not cover");
+    }
+
+    @Test
+    void the_preview_shows_each_lines_provider_fields_and_refuses_those_that_the_provider_lacks() {
+        var request = new BatchLine.Request(
+                new OperationKey("f-" + payment),
+                payment,
+                100L,
+                "EUR",
+                null,
+                null,
+                Map.of(),
+                Map.of("reverse_transfer", false));
+        var file = new BatchUploads.FileInfo(
+                StoreFixture.SHOP, "ann", "fields.csv", List.of("payment_id", "provider_fields.reverse_transfer"), ",");
+        List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment, "FALSE"), request));
+        long withFields = new BatchUploads(store.transactions)
+                .upload(file, lines.iterator(), Sha256.hex("fields of " + payment))
+                .batch()
+                .id();
+        check();
+
+        assertThat(bob.open("/desk/batch?id=" + withFields).text())
+                .contains(
+                        "This file has fields for the provider",
+                        "Let the seller keep the transfer",
+                        "provider_fields.reverse_transfer is not known at the payment's provider");
     }
 
     @Test

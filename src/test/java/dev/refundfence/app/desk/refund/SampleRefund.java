@@ -29,6 +29,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Builds the view model of a refund of €15.00 without a database. */
@@ -197,7 +198,7 @@ final class SampleRefund {
                 ? null
                 : new OpenReview(
                         1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
-        var background = new RefundViewModel.Background(null, null, null);
+        var background = new RefundViewModel.Background(null, Map.of(), null, null);
         var events = Timeline.of(details, standing, background, List.of(), USER);
         return new RefundViewModel(
                 details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);

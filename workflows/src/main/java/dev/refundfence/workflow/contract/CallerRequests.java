@@ -60,7 +60,8 @@ final class CallerRequests {
                 key(refund.key()),
                 refund.paymentId(),
                 refund.amount(),
-                new ValidRefundRequest.Extras(refund.reason(), refund.metadata(), refund.bulk()),
+                new ValidRefundRequest.Extras(
+                        refund.reason(), refund.metadata(), refund.bulk(), refund.providerFields()),
                 refund.payment() == null ? null : toPaymentRequest(refund.payment()),
                 refund.all(),
                 refund.seenRefundableMinor());

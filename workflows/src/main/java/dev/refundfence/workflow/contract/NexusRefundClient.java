@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link RefundClient} for workflow code, through the Nexus service (docs/how-to/java-client.md). Create it inside the workflow. Temporal
- * retries each call until the service answers. Results omit the refund's reason and metadata, which would be readable in the caller's
+ * retries each call until the service answers. Results omit the refund's reason, metadata and provider fields, which would be readable in the caller's
  * history.
  */
 public final class NexusRefundClient implements RefundClient {

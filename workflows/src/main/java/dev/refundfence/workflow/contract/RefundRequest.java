@@ -20,11 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller and payment id, and no
  *     signature of its own
  * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
- * @param encryptedText reason and metadata, encrypted so that Temporal's history does not show them; {@link TemporalRefundClient} sets it;
+ * @param encryptedText reason, metadata and provider fields, encrypted so that Temporal's history does not show them; {@link TemporalRefundClient} sets it;
  *     null if there are none
  * @param all true to ask for all that is left of the payment; null means false
  * @param seenRefundableMinor the refundable balance that the caller believes the payment to have, in minor units. A new key with another
  *     balance is refused. Null for no such condition
+ * @param providerFields fields for the payment's provider, by the provider's own names; null means none
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -41,7 +42,8 @@ public record RefundRequest(
         @Nullable String signature,
         @Nullable String encryptedText,
         @Nullable Boolean all,
-        @Nullable Long seenRefundableMinor) {
+        @Nullable Long seenRefundableMinor,
+        @Nullable Map<String, Object> providerFields) {
 
     /** Creates an unsigned request for a single refund of a registered payment. */
     public RefundRequest(
@@ -65,6 +67,7 @@ public record RefundRequest(
                 null,
                 null,
                 null,
+                null,
                 null);
     }
 
@@ -83,11 +86,15 @@ public record RefundRequest(
                 signature,
                 encryptedText,
                 all,
-                seenRefundableMinor);
+                seenRefundableMinor,
+                providerFields);
     }
 
-    RefundRequest withReasonAndMetadata(
-            @Nullable String reason, @Nullable Map<String, String> metadata, @Nullable String encryptedText) {
+    RefundRequest withText(
+            @Nullable String reason,
+            @Nullable Map<String, String> metadata,
+            @Nullable Map<String, Object> providerFields,
+            @Nullable String encryptedText) {
         return new RefundRequest(
                 caller,
                 operationKey,
@@ -101,15 +108,17 @@ public record RefundRequest(
                 signature,
                 encryptedText,
                 all,
-                seenRefundableMinor);
+                seenRefundableMinor,
+                providerFields);
     }
 
     boolean asksForAll() {
         return Boolean.TRUE.equals(all);
     }
 
-    boolean hasReasonOrMetadata() {
-        return reason != null || (metadata != null && !metadata.isEmpty());
+    /** Whether it has a field that may hold personal data. */
+    boolean hasText() {
+        return reason != null || (metadata != null && !metadata.isEmpty()) || providerFields != null;
     }
 
     /** Creates an unsigned request without reason or metadata. */

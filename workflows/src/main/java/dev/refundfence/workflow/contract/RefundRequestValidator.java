@@ -5,6 +5,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.ProviderFields;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -71,7 +72,8 @@ public final class RefundRequestValidator {
                 null,
                 // Null instead of false keeps the signature that older workers expect.
                 request.all() ? true : null,
-                request.seenRefundableMinor());
+                request.seenRefundableMinor(),
+                extras.providerFields().isEmpty() ? null : extras.providerFields());
     }
 
     /** The key of a request without payment, amount and currency; null for any other request, and for a malformed key. */
@@ -102,7 +104,10 @@ public final class RefundRequestValidator {
                 request.paymentId(),
                 new Money(request.amountMinor(), request.currency()),
                 new Extras(
-                        request.reason(), request.metadata() == null ? Map.of() : request.metadata(), request.bulk()),
+                        request.reason(),
+                        request.metadata() == null ? Map.of() : request.metadata(),
+                        request.bulk(),
+                        providerFieldsOf(request)),
                 payment,
                 request.asksForAll(),
                 request.seenRefundableMinor());
@@ -144,7 +149,16 @@ public final class RefundRequestValidator {
             return bodyInvalid(
                     "reason must have at most " + MAX_REASON_LENGTH + " characters; it has " + reason.length());
         }
+        try {
+            var unused = providerFieldsOf(request);
+        } catch (IllegalArgumentException malformed) {
+            return bodyInvalid(String.valueOf(malformed.getMessage()));
+        }
         return containsNull(request.metadata()) ? bodyInvalid("metadata must not hold null") : null;
+    }
+
+    private static Map<String, Object> providerFieldsOf(RefundRequest request) {
+        return request.providerFields() == null ? Map.of() : ProviderFields.copyOf(request.providerFields());
     }
 
     private static Refused keyInvalid(String message) {

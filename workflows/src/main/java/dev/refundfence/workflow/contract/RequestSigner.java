@@ -38,8 +38,10 @@ public final class RequestSigner {
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
 
-    private record ReasonAndMetadata(
-            @Nullable String reason, @Nullable Map<String, String> metadata) {}
+    private record Text(
+            @Nullable String reason,
+            @Nullable Map<String, String> metadata,
+            @Nullable Map<String, Object> providerFields) {}
 
     private final SigningSecret secret;
 
@@ -48,7 +50,7 @@ public final class RequestSigner {
         this.secret = SigningSecret.of(secret);
     }
 
-    /** The signature for a refund request. {@code request} has its reason and metadata in plain text. */
+    /** The signature for a refund request. {@code request} has its reason, metadata and provider fields in plain text. */
     public String signRefund(RefundRequest request) {
         return sign("refund", jsonWithoutSignature(request));
     }
@@ -85,25 +87,28 @@ public final class RequestSigner {
         return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
     }
 
-    /** The request as it is to be sent: signed, and with reason and metadata encrypted, so that Temporal's history does not show them. */
+    /** The request as it is to be sent: signed, and with reason, metadata and provider fields encrypted, so that Temporal's history does not show them. */
     public RefundRequest signAndEncrypt(RefundRequest request) {
         String signature = signRefund(request);
         RefundRequest signed = request.signed(signature);
-        return signed.hasReasonOrMetadata()
-                ? signed.withReasonAndMetadata(
+        return signed.hasText()
+                ? signed.withText(
                         null,
                         null,
-                        encrypt(json(new ReasonAndMetadata(request.reason(), request.metadata())), signature))
+                        null,
+                        encrypt(
+                                json(new Text(request.reason(), request.metadata(), request.providerFields())),
+                                signature))
                 : signed;
     }
 
-    /** The request with reason and metadata in plain text; empty unless this secret encrypted them for this request. */
+    /** The request with reason, metadata and provider fields in plain text; empty unless this secret encrypted them for this request. */
     public Optional<RefundRequest> decrypt(RefundRequest request) {
         String json = decrypt(String.valueOf(request.encryptedText()), String.valueOf(request.signature()))
                 .orElse("null");
         try {
-            return Optional.ofNullable(JSON.readValue(json, ReasonAndMetadata.class))
-                    .map(text -> request.withReasonAndMetadata(text.reason(), text.metadata(), null));
+            return Optional.ofNullable(JSON.readValue(json, Text.class))
+                    .map(text -> request.withText(text.reason(), text.metadata(), text.providerFields(), null));
         } catch (IOException unreadable) {
             return Optional.empty();
         }

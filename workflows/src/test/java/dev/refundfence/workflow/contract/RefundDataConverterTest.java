@@ -155,7 +155,8 @@ class RefundDataConverterTest {
                                 null,
                                 null,
                                 null,
-                                null),
+                                null,
+                                Map.of("reverse_transfer", true)),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
                         new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", 0, "signature"),
                         new RefundResult(

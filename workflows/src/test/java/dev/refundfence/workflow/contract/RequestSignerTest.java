@@ -43,6 +43,7 @@ class RequestSignerTest {
             null,
             null,
             null,
+            null,
             null);
     private static final StatusRequest STATUS = new StatusRequest("shop", "r-1", "n", 1_000, null);
 
@@ -106,6 +107,7 @@ class RequestSignerTest {
             for (int i = 0; i < fields.length; i++) {
                 Object field = values[i] == null && types[i] == Boolean.class ? Boolean.FALSE : values[i];
                 field = field == null && types[i] == Long.class ? Long.valueOf(0) : field;
+                field = field == null && types[i] == Map.class ? Map.of() : field;
                 for (var change : changesOf(field).entrySet()) {
                     Object[] changed = values.clone();
                     changed[i] = change.getValue();
@@ -137,9 +139,9 @@ class RequestSignerTest {
 
         assertThat(SIGNER.signRefund(SIGNER.decrypt(sent).orElseThrow())).isEqualTo(sent.signature());
         assertThat(Stream.of(
-                                sent.withReasonAndMetadata(null, null, null),
-                                sent.withReasonAndMetadata("forged", REFUND.metadata(), null),
-                                sent.withReasonAndMetadata(null, null, "damaged"))
+                                sent.withText(null, null, null, null),
+                                sent.withText("forged", REFUND.metadata(), null, null),
+                                sent.withText(null, null, null, "damaged"))
                         .map(SIGNER::signRefund))
                 .doesNotContain(sent.signature());
     }
@@ -195,6 +197,19 @@ class RequestSignerTest {
     }
 
     @Test
+    void provider_fields_are_signed_and_encrypted() {
+        RefundRequest plain = RefundRequest.of("shop", "r-1", "pay-1", 100, "EUR");
+        RefundRequest request = plain.withText(
+                null, null, Map.of("lineItems", List.of(Map.of("description", "for Miller", "quantity", 1L))), null);
+        RefundRequest sent = SIGNER.signAndEncrypt(request);
+
+        assertThat(sent.toString()).doesNotContain("Miller");
+        assertThat(SIGNER.signRefund(SIGNER.decrypt(sent).orElseThrow()))
+                .isEqualTo(sent.signature())
+                .isNotEqualTo(SIGNER.signRefund(plain));
+    }
+
+    @Test
     void text_is_read_only_with_its_secret_on_its_own_request_and_undamaged() {
         RequestSigner own = new RequestSigner("a".repeat(32));
         RefundRequest request =
@@ -206,8 +221,7 @@ class RequestSignerTest {
         assertThat(new RequestSigner("b".repeat(32)).decrypt(sent)).isEmpty();
         assertThat(own.decrypt(sent.signed("of another request"))).isEmpty();
         for (String damaged : List.of("", "?", "AAAA" + sent.encryptedText())) {
-            assertThat(own.decrypt(sent.withReasonAndMetadata(null, null, damaged)))
-                    .isEmpty();
+            assertThat(own.decrypt(sent.withText(null, null, null, damaged))).isEmpty();
         }
     }
 }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
  * the same test suite as the real clients. It has no approvals or daily limits, accepts any provider, and does not verify the refunds that
- * a registration lists as made by other systems ("earlier refunds").
+ * a registration lists as made by other systems ("earlier refunds"). It takes provider fields of any name, and like an account without
+ * {@code send-metadata} it does not compare metadata.
  *
  * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sending to the fake
  * provider. A method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.
@@ -318,7 +319,8 @@ public final class FakeRefundClient implements RefundClient {
                 request.bulk(),
                 null,
                 request.all(),
-                request.seenRefundableMinor()));
+                request.seenRefundableMinor(),
+                request.providerFields()));
     }
 
     /** The fake provider cannot be asked for its refunds, as Adyen cannot. */
@@ -333,6 +335,8 @@ public final class FakeRefundClient implements RefundClient {
         Refund stored = refunds.get(request.key());
         return stored != null
                 && stored.request().paymentId().equals(paymentId)
+                && (keysPaidByOtherSystems.contains(request.key())
+                        || stored.request().providerFields().equals(request.providerFields()))
                 && stored.request().amount().currency().equals(request.amount().currency())
                 && (request.all()
                         ? keysOfRequestsForAll.contains(request.key())
@@ -399,7 +403,14 @@ public final class FakeRefundClient implements RefundClient {
             amount = new Money(minorOfAll, amount.currency());
         }
         return new NewRefund(
-                request.key(), request.paymentId(), amount, request.reason(), request.metadata(), request.bulk(), null);
+                        request.key(),
+                        request.paymentId(),
+                        amount,
+                        request.reason(),
+                        request.metadata(),
+                        request.bulk(),
+                        null)
+                .withProviderFields(request.providerFields());
     }
 
     private boolean hasOpenRefund(String paymentId) {

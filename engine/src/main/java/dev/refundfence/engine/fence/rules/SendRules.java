@@ -510,7 +510,7 @@ public final class SendRules {
     }
 
     // Operators can have an unsupported payment refunded anyway, unless it is split with a seller: only the account's
-    // settings can say who bears such a refund.
+    // settings or the refund's provider fields can say who bears such a refund.
     private @Nullable String unsupportedNote() {
         return fetchedPayment().split() != PaymentRead.Split.NONE || !isOverruledByOperators(PAYMENT_UNSUPPORTED)
                 ? fetchedPayment().unsupportedReason()

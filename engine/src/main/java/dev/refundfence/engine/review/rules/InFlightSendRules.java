@@ -56,6 +56,21 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     }
 
     /**
+     * For a send with other parameters, which needs a new idempotency key. The provider would not recognise it as a repeat. For example, a
+     * send of 100.00 is refused, and the reply to a second one is lost. A new key might then pay a second 100.00.
+     */
+    @Nullable
+    Refused refusalToSendUnderNewKey() {
+        Refused refused = refusalToResend();
+        return refused == null && (!isEverySendDeclined() || facts().trust().mayHaveLostSend())
+                ? new Refused(
+                        Obstacle.LOOK_UP_FIRST,
+                        "an earlier send may have been carried out, so a changed request could be a second refund:"
+                                + " use look_up_again or send_again first")
+                : refused;
+    }
+
+    /**
      * Whether a send got no answer, nor did any look-up made after it could have arrived. For a provider that looks refunds up only by its
      * own id, it is instead whether a failover may have lost our record of a send, which no look-up can then find.
      */

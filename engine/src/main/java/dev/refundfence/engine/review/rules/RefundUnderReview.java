@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reviewReason why the refund is in review; null if there is none
  * @param reviewReasonOfLastRefusal that of the provider's newest proven refusal or failure; null if none, or if it needs no operator
+ * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param lastRefundedTotal null unless an attempt has stored one, which is done only for providers without idempotency keys
  */
@@ -21,6 +22,7 @@ public record RefundUnderReview(
         boolean cancelRequested,
         @Nullable ReviewReason reviewReason,
         @Nullable ReviewReason reviewReasonOfLastRefusal,
+        @Nullable String sentRequest,
         SendHistory sends,
         List<Report> reports,
         boolean hasUnreadEvidence,

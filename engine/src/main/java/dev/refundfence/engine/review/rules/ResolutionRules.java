@@ -90,6 +90,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
         return switch (resolution) {
             case SEND -> false;
             case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
+            case SEND_WITHOUT_REVERSAL -> isInReview() && wasDeclinedWithReversal();
             case CONFIRM_NOTHING_MOVED -> isInReview() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case CONFIRM_SUCCEEDED ->
                 isInReview()
@@ -163,14 +164,16 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                                 ? refusalIfMayHaveBounced(facts.outflow(details.outflow()))
                                 : refusalIfLaterRefundMayReplaceIt(),
                         () -> sendRules().refusalToEndUnpaid());
-            case SEND_AGAIN ->
+            case SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
                 firstRefusal(
                         this::refusalIfCancelled,
                         () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> refusalIfPossibleDuplicates(
                                 facts.sameDebt().outflows(Verdict.LIKELY),
                                 facts.sameDebt().refundsToAnswerBeforeLeavingReview()),
-                        () -> sendRules().refusalToResend());
+                        () -> resolution == Resolution.SEND_AGAIN
+                                ? sendRules().refusalToResend()
+                                : sendRules().refusalToSendUnderNewKey());
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
                         () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(OutflowKind.REFUND)),
@@ -384,7 +387,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     public MoneyEffect effect(Resolution resolution, Details details) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
-            case SEND, SEND_AGAIN -> MoneyEffect.SEND;
+            case SEND, SEND_AGAIN, SEND_WITHOUT_REVERSAL -> MoneyEffect.SEND;
             case BOTH_OWED -> isInReviewAsPossibleDuplicate() ? MoneyEffect.SEND : MoneyEffect.OWE;
             case CONFIRM_SUCCEEDED -> MoneyEffect.BOOK;
             case CONFIRM_NOTHING_MOVED -> MoneyEffect.RELEASE;
@@ -435,6 +438,14 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                                 || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
+    }
+
+    // Whatever the refusal said, because the provider may reword it.
+    private boolean wasDeclinedWithReversal() {
+        String request = facts.reviewed().sentRequest();
+        return request != null
+                && facts.history().facts().hasDeclinedSend()
+                && contract.fields().hasReversal().test(request);
     }
 
     private boolean hasPossibleDuplicates() {

@@ -143,6 +143,13 @@ enum PolicyRow {
     DECLINED_FOR_A_DISPUTE_AGAIN("Declined", "a later send was refused for a dispute", "review payment_disputed", """
             the second send | send 0 declined, send 5 declined | for_dispute | usual | 6 | review payment_disputed
             """),
+    DECLINED_REVERSAL(
+            "Declined",
+            "every send was refused, because the seller's share cannot be taken back",
+            "review reversal_refused",
+            """
+            the only send | send 0 declined | reversal | usual | 1 | review reversal_refused
+            """),
     DECLINED_UNCLEAR(
             "Declined",
             "every send was refused, for a reason that may mean that the customer has the money",

@@ -113,6 +113,7 @@ class RefundPolicyTest {
             case "replayed" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, true);
             case "for_dispute" -> new Declined("charge_disputed", ReviewReason.PAYMENT_DISPUTED, false);
             case "for_now" -> new Declined("wrong_account", ReviewReason.REFUSED_FOR_NOW, false);
+            case "reversal" -> new Declined("transfer_already_reversed", ReviewReason.REVERSAL_REFUSED, false);
             case "unclear" -> new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false);
             case "queued" -> new Pending("re_1", "queued", true);
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);

@@ -39,8 +39,8 @@ final class AdyenGateway extends HttpGateway {
      */
     private static final Set<String> FIXABLE_REFUSAL_CODES = Set.of("167", "906");
 
-    /** Error codes for an invalid amount and an unsupported currency. */
-    private static final Set<String> FINAL_REFUSAL_CODES = Set.of("137", "138");
+    /** Error codes for missing or wrong line items (113 to 115), an invalid amount and an unsupported currency. */
+    private static final Set<String> FINAL_REFUSAL_CODES = Set.of("113", "114", "115", "137", "138");
 
     private static final int MAX_REFERENCE_LENGTH = 80;
 
@@ -85,6 +85,7 @@ final class AdyenGateway extends HttpGateway {
                                 .with("value", AdyenAmounts.toWire(send.amount())))
                 .with("reference", labels.orderNumber().isEmpty() ? key : labels.reference(key, MAX_REFERENCE_LENGTH))
                 .withUnlessEmpty("merchantRefundReason", MERCHANT_REFUND_REASONS.contains(reason) ? reason : "")
+                .withAll(send.callerFields().providerFields())
                 .toJson();
     }
 

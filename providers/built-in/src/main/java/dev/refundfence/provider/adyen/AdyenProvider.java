@@ -35,7 +35,8 @@ public final class AdyenProvider extends BuiltInProvider {
                     Duration.ofDays(3),
                     Duration.ofDays(1)))
             .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(8), 5))
-            .with(new Capabilities(true, true, AdyenAmounts.REDUCED_DECIMALS));
+            .with(new Capabilities(true, true, AdyenAmounts.REDUCED_DECIMALS))
+            .with(AdyenFields.DECLARED);
 
     private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[A-Za-z0-9_.-]{1,80}/(test|live)");
 

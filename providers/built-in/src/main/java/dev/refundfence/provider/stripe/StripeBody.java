@@ -333,6 +333,13 @@ record StripeBody(Json json, String text) {
         return reference.matches("[ -~]{1,255}") ? reference : null;
     }
 
+    /** The whole text, less the metadata that is not ours. No erasure could find that in a webhook which names no payment. */
+    String textWithoutCallersMetadata() {
+        String kept =
+                json.retainEverywhere(EVIDENCE_METADATA_FIELDS, "metadata").toJson();
+        return kept.equals(json.toJson()) ? text : kept;
+    }
+
     private String excerptToStore() {
         Json error = json.object("error");
         Json kept = error.has()

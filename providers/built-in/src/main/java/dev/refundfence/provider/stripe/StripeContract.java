@@ -62,5 +62,6 @@ public final class StripeContract {
             .with(new TimeLimits(
                     MAX_IN_FLIGHT, POLLING_DELAYS, TimeLimits.HOUR_THEN_DAILY, MAX_PENDING_TIME, MAX_UNKNOWN_TIME))
             .with(HTTP_LIMITS)
-            .with(CAPABILITIES);
+            .with(CAPABILITIES)
+            .with(StripeFields.DECLARED);
 }

@@ -59,12 +59,16 @@ final class StripeGateway extends HttpGateway {
     @Override
     public String render(SendRequest send, PaymentRead read) {
         Split split = read instanceof PaymentRead.Described shown ? shown.split() : Split.NONE;
-        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.partsToReverse(settings, split))
+        ProviderSettings connect = StripeFields.settingsFor(send.callerFields(), settings);
+        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.partsToReverse(connect, split))
                 .toString();
     }
 
     @Override
     public boolean isRequestFor(SendRequest send, String stored) {
+        if (StripeFields.rulesOut(send.callerFields(), stored)) {
+            return false;
+        }
         return RefundLabels.underAnySettings(send)
                 .flatMap(labels -> Stream.of(Split.values()).map(split -> StripeRequest.of(send, labels, split)))
                 .anyMatch(request -> request.hasSameParameters(stored));
@@ -105,19 +109,20 @@ final class StripeGateway extends HttpGateway {
         requirePaymentId(query.providerPaymentId());
         PaymentResult result = StripePayments.read(query, contract().lookup().maxRequests(), this::get);
         if (result.read() instanceof PaymentRead.Described shown
-                && shown.split() != Split.NONE
-                && !ConnectSettings.isConfigured(settings)) {
+                && whyUndecided(query, shown.split()) instanceof String why) {
             var undecided = new PaymentRead.Described(
-                    shown.captured(),
-                    ConnectSettings.NOT_CONFIGURED_MESSAGE,
-                    shown.disputeOpen(),
-                    shown.coverage(),
-                    shown.hint(),
-                    null,
-                    shown.split());
+                    shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), null, shown.split());
             return new PaymentResult(undecided, result.refunds(), result.disputes());
         }
         return result;
+    }
+
+    /** Why neither the refund's fields nor the settings say who bears a refund of a payment with this split; null if they do. */
+    private @Nullable String whyUndecided(PaymentQuery query, Split split) {
+        return split != Split.NONE
+                        && !ConnectSettings.isConfigured(StripeFields.settingsFor(query.callerFields(), settings))
+                ? ConnectSettings.NOT_CONFIGURED_MESSAGE
+                : StripeFields.contradiction(query.callerFields(), settings, split);
     }
 
     @Override

@@ -266,6 +266,7 @@ final class StripeReplies {
                 Map.entry("too old", "refund_window_expired"),
                 Map.entry("already been refunded", "charge_already_refunded"),
                 Map.entry("charged back", "charge_disputed"),
+                Map.entry("already fully reversed", "transfer_already_reversed"),
                 Map.entry("greater than", "amount_refused"),
                 Map.entry("partial", "partial_refund_refused"),
                 Map.entry("uncaptured", "charge_not_captured"),
@@ -315,6 +316,9 @@ final class StripeReplies {
             }
             if (DISPUTED_CODES.contains(code)) {
                 return ReviewReason.PAYMENT_DISPUTED;
+            }
+            if (code.equals("transfer_already_reversed")) {
+                return ReviewReason.REVERSAL_REFUSED;
             }
             if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
                 return ReviewReason.REFUSED_FOR_NOW;

@@ -26,7 +26,7 @@ record StripeRequest(String version, String form) {
 
     static final String OPERATION_KEY_FIELD = "operation_key";
 
-    private static final int MAX_METADATA_LENGTH = 500;
+    static final int MAX_METADATA_LENGTH = 500;
 
     /**
      * The refund reasons that we pass on in Stripe's parameter {@code reason}. Stripe's third one, {@code fraudulent}, would also block the
@@ -59,7 +59,18 @@ record StripeRequest(String version, String form) {
                         parameter("refund_application_fee", takenBack == Split.TRANSFER_AND_FEE ? "true" : ""))
                 .filter(parameter -> !parameter.endsWith("="))
                 .collect(Collectors.joining("&"));
-        return new StripeRequest(API_VERSION, form);
+        return new StripeRequest(API_VERSION, form + callersMetadata(labels, form));
+    }
+
+    /** Leaves out an empty value, which Stripe would not store, and a key that our own parameters have, such as {@code order_number}. */
+    private static String callersMetadata(RefundLabels labels, String ownForm) {
+        return labels.metadata().entrySet().stream()
+                .filter(label -> !label.getValue().isEmpty() && !ownForm.contains("&metadata[" + label.getKey() + "]="))
+                .map(label -> "&"
+                        + parameter(
+                                "metadata[" + URLEncoder.encode(label.getKey(), StandardCharsets.UTF_8) + "]",
+                                label.getValue()))
+                .collect(Collectors.joining());
     }
 
     private static String parameter(String name, String value) {

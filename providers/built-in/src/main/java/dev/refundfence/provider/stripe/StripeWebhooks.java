@@ -106,7 +106,7 @@ final class StripeWebhooks implements WebhookReader {
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.eventObject();
-            var unreadable = new Authentic(ProviderEvent.unreadable(id, text));
+            var unreadable = new Authentic(ProviderEvent.unreadable(id, event.textWithoutCallersMetadata()));
             if (type.startsWith("charge.dispute.")) {
                 return object.isInquiry() ? new WebhookMessage.Ignored() : disputeMessage(event, unreadable);
             }

@@ -36,6 +36,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +71,7 @@ class StripeGatewayTest {
                 .putMetadata("operation_key", send.key().operationKey().value())
                 .build();
 
-        assertThat(StripeRequest.of(send, new RefundLabels("", ""), Split.NONE)
+        assertThat(StripeRequest.of(send, new RefundLabels("", "", Map.of()), Split.NONE)
                         .form()
                         .split("&"))
                 .containsExactlyInAnyOrder(

@@ -238,6 +238,15 @@ class StripeWebhooksTest {
     }
 
     @Test
+    void an_unreadable_event_is_stored_without_the_callers_metadata() {
+        String refund = "{\"novel\":1,\"metadata\":{\"guest\":\"Miller\",\"provider_key\":\"ours\"}}";
+
+        assertThat(event(body("refund.updated", refund)).reply().payload())
+                .contains("novel", "ours")
+                .doesNotContain("Miller");
+    }
+
+    @Test
     void nothing_but_secrets_is_taken_as_a_secret() {
         assertThatIllegalArgumentException().isThrownBy(() -> new StripeWebhooks("acct_1/test", List.of()));
         assertThatIllegalArgumentException()

@@ -24,6 +24,8 @@ import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
+import dev.refundfence.provider.RefundFields;
+import dev.refundfence.provider.RefundFields.FieldType;
 import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
@@ -37,12 +39,14 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
@@ -75,6 +79,12 @@ public abstract class ProviderSuite extends ProviderFixture {
                 "a request is rendered the same each time, without secrets", this::checkRequestIsStableWithoutSecrets);
         cases.put("a success can be proven", this::checkSuccessIsProvable);
         cases.put("it implements what its contract promises", this::checkPromisedMethodsAreOverridden);
+        if (!type().contract().fields().types().isEmpty()) {
+            cases.put("each declared provider field changes the request", this::checkProviderFields);
+        }
+        if (type().contract().fields().metadataLimits() != null) {
+            cases.put("metadata is sent only with its setting, and resent without it", this::checkMetadata);
+        }
         addSendTests(cases);
         addReplyTests(cases, "a send", ProviderGateway::send, this::reply);
         if (type().contract().looksUpByDifference()) {
@@ -111,6 +121,67 @@ public abstract class ProviderSuite extends ProviderFixture {
         assertThat(gateway(UNREACHABLE_ADDRESS, SHORT_TIMEOUT).render(sendRequest()))
                 .isEqualTo(gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT).render(sendRequest()))
                 .doesNotContain(credentials().values());
+    }
+
+    private void checkProviderFields() {
+        ProviderGateway gateway = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
+        Map<String, FieldType> types = type().contract().fields().types();
+        Map<String, Object> fields = new HashMap<>();
+        types.forEach((name, type) -> fields.put(name, sampleOf(type, 1)));
+        SendRequest send = sendRequestWith(Map.of(), fields);
+        // A field may apply only to a payment that is shared with a seller.
+        var read = new PaymentRead.Described(
+                amount(),
+                null,
+                false,
+                PaymentRead.RefundCoverage.EXPLAINED,
+                null,
+                null,
+                PaymentRead.Split.TRANSFER_AND_FEE);
+        String request = gateway.render(send, read);
+
+        assertThat(gateway.isRequestFor(send, request)).isTrue();
+        types.forEach((name, type) -> {
+            Map<String, Object> changed = new HashMap<>(fields);
+            changed.put(name, sampleOf(type, 2));
+            SendRequest other = sendRequestWith(Map.of(), changed);
+            assertThat(gateway.render(other, read)).as(name).isNotEqualTo(request);
+            assertThat(gateway.isRequestFor(other, request))
+                    .as("a request with another " + name)
+                    .isFalse();
+        });
+    }
+
+    private static Object sampleOf(FieldType type, long number) {
+        return switch (type) {
+            case RefundFields.Flag flag -> number == 1;
+            case RefundFields.WholeNumber whole -> number;
+            case RefundFields.Text text -> Long.toString(number);
+            case RefundFields.ListOf list ->
+                List.of(list.types().entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, field -> sampleOf(field.getValue(), number))));
+        };
+    }
+
+    private void checkMetadata() {
+        Map<String, String> values = new HashMap<>(credentials());
+        values.put("send-metadata", "true");
+        ProviderGateway sending =
+                type().open(new ProviderSettings(UNREACHABLE_ADDRESS, account(), type().contract(), List.of(), values));
+        ProviderGateway silent = gateway(UNREACHABLE_ADDRESS, LONG_TIMEOUT);
+        SendRequest send = sendRequestWith(Map.of("guest", "Miller"), Map.of());
+
+        assertThat(sending.render(send)).contains("Miller");
+        assertThat(silent.render(send)).doesNotContain("Miller");
+        assertThat(silent.isRequestFor(send, sending.render(send))).isTrue();
+        assertThat(sending.isRequestFor(send, silent.render(send))).isTrue();
+    }
+
+    private SendRequest sendRequestWith(Map<String, String> metadata, Map<String, Object> providerFields) {
+        SendRequest send = sendRequest();
+        var fields = new SendRequest.CallerFields("", "", metadata, true, providerFields, false);
+        return new SendRequest(
+                send.key(), send.provider(), send.providerKey(), paymentId(), amount(), null, null, null, fields);
     }
 
     private void checkSuccessIsProvable() {

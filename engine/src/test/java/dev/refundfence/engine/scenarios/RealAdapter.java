@@ -1,0 +1,122 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.PaymentReader;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/** The real store and a built-in adapter with these settings, before its fake provider. A second instance is a restart with other settings. */
+final class RealAdapter {
+    final RefundIntake intake;
+    final Resolutions resolutions;
+
+    private final StoreFixture store;
+    private final String name;
+    private final String account;
+    private final Claims claims;
+    private final ProviderCall call;
+    private final FencedWrites writes;
+
+    RealAdapter(StoreFixture store, ProviderType type, FakeProvider fake, Map<String, String> settings) {
+        Map<String, String> values = new HashMap<>(fake.settings());
+        values.putAll(settings);
+        ProviderGateway gateway = new TestAccount(type, fake.address(), values).gateway();
+        this.store = store;
+        name = type.name();
+        account = gateway.account();
+        var providers = new Providers(Map.of(name, gateway));
+        var controls = new ProviderControls(store.transactions);
+        var inbox = new EvidenceInbox(store.transactions);
+        var calls = new FencedCalls(
+                store.transactions, any -> gateway.contract(), any -> account, StoreFixture.BEGIN_WITHIN);
+        intake = StoreFixture.intake(store.transactions, any -> gateway.contract());
+        claims = new Claims(
+                store.transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> account);
+        call = new ProviderCall(calls, providers, controls, inbox, () -> 0);
+        writes = new FencedWrites(store.transactions, "worker-1", any -> gateway.contract());
+        resolutions = new Resolutions(
+                store.transactions,
+                any -> gateway.contract(),
+                new PaymentReader(providers, controls, inbox)::readBeforePaying,
+                StoreFixture.STAFF,
+                new DailyLimits(Map.of()));
+    }
+
+    /** Registers 100.00 EUR under the provider's id. */
+    void register(String payment) {
+        store.paymentIntake.register(
+                new Payment(SHOP, payment, new Payment.ProviderRef(name, account, payment), new Money(10_000, "EUR")));
+    }
+
+    /** A request for 30.00 EUR, whose key is the payment's id. */
+    static ValidRefundRequest request(String payment, Map<String, String> metadata, Map<String, Object> fields) {
+        return new ValidRefundRequest(
+                new RefundKey(SHOP, new OperationKey(payment)),
+                payment,
+                new Money(3_000, "EUR"),
+                new ValidRefundRequest.Extras(null, metadata, false, fields));
+    }
+
+    long accept(ValidRefundRequest request) {
+        return ((AcceptAnswer.Accepted) intake.accept(request)).refund().jobId();
+    }
+
+    /** Skips the refund's wait, and claims, calls and writes once. Returns its state, or its review reason. */
+    String turn(long job) {
+        store.rows.isDue(job);
+        ClaimAnswer answer = claims.claim(store.rows.key(job), UUID.randomUUID(), null);
+        call.make(answer.fence(), answer.refund().nextAction());
+        writes.write(answer.fence());
+        RefundJobsRecord row = store.rows.job(job);
+        return row.getReviewReason() == null
+                ? row.getState().word()
+                : row.getReviewReason().word();
+    }
+
+    ReviewState look(long job) {
+        return resolutions.reviewState(new Subject.OfRefund(store.rows.key(job)));
+    }
+
+    /** Ann proposes. */
+    ResolutionAnswer propose(long job, Resolution resolution) {
+        return resolutions.propose(
+                store.proposal(job, resolution, Proposal.Details.NONE), Resolutions.DecisionMode.SINGLE);
+    }
+
+    /** Bob approves what waits. */
+    ResolutionAnswer approve(long job) {
+        ReviewState seen = look(job);
+        return resolutions.approve(seen.proposal(), seen.effect(), "bob", Resolutions.DecisionMode.SINGLE);
+    }
+}

@@ -1,0 +1,373 @@
+package dev.refundfence.engine.scenarios;
+
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static dev.refundfence.engine.types.Resolution.SEND_WITHOUT_REVERSAL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.provider.adyen.AdyenProvider;
+import dev.refundfence.provider.stripe.StripeProvider;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A refund's metadata and provider fields reach the provider as they were requested and approved. The fakes' records are the judge. */
+class SentFieldsTest {
+    private static final Map<String, String> GUEST = Map.of("guest", "Miller");
+    private static final Map<String, Object> REVERSAL = Map.of("reverse_transfer", true);
+    private static final Map<String, String> SENDING = Map.of("send-metadata", "true");
+    private static final String SELLER_IS_EMPTY =
+            "\"message\":\"The recipient of this transfer does not have sufficient funds in their"
+                    + " Stripe balance to reverse this amount.\"";
+    private static final AtomicInteger NUMBER = new AtomicInteger();
+
+    private static StoreFixture store;
+    private static FakeStripe stripe;
+    private static FakeAdyen adyen;
+
+    private final RealAdapter plain = atStripe(Map.of());
+    private final RealAdapter sending = atStripe(SENDING);
+    private final String payment = stripe.paymentId(NUMBER.incrementAndGet());
+
+    SentFieldsTest() {
+        stripe.captureDestinationCharge(payment, 10_000, "EUR", 500);
+        plain.register(payment);
+    }
+
+    @BeforeAll
+    static void open() throws IOException {
+        store = StoreFixture.shared();
+        stripe = new FakeStripe();
+        adyen = new FakeAdyen();
+    }
+
+    @AfterAll
+    static void close() {
+        adyen.close();
+        stripe.close();
+        store.close();
+    }
+
+    // What reaches the provider
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # both settings, reverse_transfer, refund_application_fee, and what Stripe receives of the two
+            '',    true,  true,  true, true
+            '',    true,  ,      true,
+            '',    false, ,      ,
+            true,  false, ,      ,
+            true,  ,      false, true,
+            false, true,  true,  true, true
+            """)
+    void a_refunds_own_fields_override_the_settings_and_make_them_unnecessary(
+            String settings, Boolean transfer, Boolean fee, String sentTransfer, String sentFee) {
+        RealAdapter account = atStripe(Map.of("reverse-transfer", settings, "refund-application-fee", settings));
+
+        assertThat(account.turn(account.accept(request(Map.of(), flags(transfer, fee)))))
+                .isEqualTo("succeeded");
+
+        assertThat(received().get("reverse_transfer")).isEqualTo(sentTransfer);
+        assertThat(received().get("refund_application_fee")).isEqualTo(sentFee);
+    }
+
+    @ParameterizedTest
+    @CsvSource({", false", "false, true"})
+    void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
+            Boolean transfer, Boolean fee) {
+        assertThat(plain.turn(plain.accept(request(Map.of(), flags(transfer, fee)))))
+                .isEqualTo("payment_unsupported");
+        assertThat(stripe.receivedFields(payment)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, Miller", "true, false, ", "false, true, "})
+    void metadata_is_sent_only_if_the_account_allows_it_at_the_request_and_at_the_send(
+            boolean atRequest, boolean atSend, String sent) {
+        long job = (atRequest ? sending : plain).accept(request(GUEST, REVERSAL));
+
+        assertThat((atSend ? sending : plain).turn(job)).isEqualTo("succeeded");
+
+        assertThat(received().get("metadata[guest]")).isEqualTo(sent);
+    }
+
+    @Test
+    void the_most_metadata_that_we_accept_fits_beside_our_own_and_cannot_replace_it() {
+        RealAdapter account = atStripe(Map.of("send-metadata", "true", "order-number-from", "payment-id"));
+        String trick = "x&metadata[provider_key]=forged&amount=1\n退";
+        Map<String, String> metadata = labels(43);
+        metadata.putAll(Map.of("order_number", "mine", "Order ID", trick, "k".repeat(40), "v".repeat(500)));
+        long job = account.accept(request(metadata, REVERSAL));
+
+        assertThat(account.turn(job)).isEqualTo("succeeded");
+
+        assertThat(received())
+                .containsEntry("metadata[Order ID]", trick)
+                .containsEntry("metadata[order_number]", payment)
+                .containsEntry("metadata[provider_key]", store.rows.job(job).getProviderKey());
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L);
+    }
+
+    @Test
+    void a_resend_has_the_first_requests_parameters_although_the_settings_have_changed() {
+        stripe.refuseNext(payment, "\"code\":\"parameter_missing\"");
+        long job = sending.accept(request(GUEST, REVERSAL));
+        assertThat(sending.turn(job)).isEqualTo("refused_for_now");
+        String first = store.rows.job(job).getSentRequest();
+        plain.propose(job, SEND_AGAIN);
+        plain.approve(job);
+        stripe.forgetIdempotencyKeys();
+
+        assertThat(plain.turn(job)).isEqualTo("succeeded");
+
+        assertThat(store.rows.job(job).getSentRequest()).isEqualTo(first);
+        assertThat(received()).containsEntry("metadata[guest]", "Miller");
+    }
+
+    @Test
+    void a_partial_refund_at_klarna_fails_without_line_items_and_is_taken_with_them() {
+        var account = new RealAdapter(store, new AdyenProvider(), adyen, Map.of());
+        List<String> payments = List.of(adyen.paymentId(1), adyen.paymentId(2));
+        for (String klarna : payments) {
+            adyen.captureAtKlarna(klarna, 10_000, "EUR");
+            account.register(klarna);
+        }
+        Map<String, Object> fields = Map.of(
+                "store",
+                "berlin-1",
+                "lineItems",
+                List.of(Map.of("id", "shoe", "quantity", 1, "amountIncludingTax", 3_000)));
+
+        assertThat(account.turn(account.accept(RealAdapter.request(payments.get(0), GUEST, Map.of()))))
+                .isEqualTo("failed");
+        account.turn(account.accept(RealAdapter.request(payments.get(1), GUEST, fields)));
+
+        assertThat(adyen.paidOrPendingAmounts(payments.get(0))).isEmpty();
+        assertThat(adyen.paidOrPendingAmounts(payments.get(1))).containsExactly(3_000L);
+        assertThat(adyen.receivedFields(payments.get(1)).getFirst())
+                .containsEntry("store", "berlin-1")
+                .containsEntry("lineItems", "[{\"amountIncludingTax\":3000,\"id\":\"shoe\",\"quantity\":1}]");
+    }
+
+    // What is refused
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "provider_key",
+                "operation_key",
+                "Provider Key",
+                " provider_key",
+                "ｐrovider_key",
+                "x][provider_key",
+                "provider_key]",
+                "provider%5Fkey",
+                "a&b",
+                ""
+            })
+    void no_spelling_of_our_own_keys_is_accepted(String key) {
+        assertThat(refusal(sending, request(Map.of(key, "forged"), Map.of()))).startsWith("metadata.");
+    }
+
+    @Test
+    void a_refusal_names_the_field_and_the_fix_but_nothing_personal_and_leaves_the_key_free() {
+        assertThat(refusal(plain, request(Map.of(), Map.of("reverse_transfers", true))))
+                .isEqualTo(
+                        "provider_fields.reverse_transfers is not known at the payment's provider; known are refund_application_fee, reverse_transfer");
+        assertThat(refusal(plain, request(Map.of(), Map.of("reverse_transfer", "true"))))
+                .isEqualTo("provider_fields.reverse_transfer must be true or false, without quotes");
+        assertThat(refusal(sending, request(labels(47), Map.of()))).contains("at most 46 keys");
+        assertThat(refusal(sending, request(Map.of("k".repeat(41), "v"), Map.of())))
+                .contains("1 to 40");
+        assertThat(refusal(sending, request(Map.of("note", "Miller".repeat(84)), Map.of())))
+                .contains("metadata.note", "500")
+                .doesNotContain("Miller");
+        assertThat(refusal(sending, request(Map.of("miller@example.org", "v"), Map.of())))
+                .doesNotContain("miller");
+
+        assertThat(plain.intake.accept(request(labels(47), Map.of())))
+                .as("metadata that stays with us")
+                .isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    // What a key and an approval cover
+
+    @Test
+    void a_key_covers_what_is_sent_whatever_the_settings_are_later_and_after_an_erasure_too() {
+        long job = sending.accept(request(GUEST, REVERSAL));
+        sending.turn(job);
+        assertThat(stripe.events().getLast()).as("Stripe's echo").contains("Miller");
+        assertOnlyTheSameFieldsAreARepeat();
+
+        new PersonalContent(store.transactions, Duration.ofDays(1)).erase("shop", payment, "ann", "ticket 7");
+
+        assertThat(store.rows.job(job).formatJSON()).doesNotContain("Miller", "reverse_transfer");
+        assertOnlyTheSameFieldsAreARepeat();
+    }
+
+    private void assertOnlyTheSameFieldsAreARepeat() {
+        assertThat(plain.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(List.of(
+                        request(GUEST, Map.of()),
+                        request(GUEST, flags(false, null)),
+                        request(Map.of("guest", "Smith"), REVERSAL)))
+                .allSatisfy(other -> assertThat(plain.intake.accept(other)).isInstanceOf(AcceptAnswer.Conflict.class));
+    }
+
+    @Test
+    void a_key_does_not_cover_metadata_that_stays_with_us_even_if_it_is_sent_from_then_on() {
+        plain.accept(request(GUEST, Map.of()));
+
+        assertThat(sending.intake.accept(request(labels(47), Map.of())))
+                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.Conflict.class);
+    }
+
+    @Test
+    void a_key_and_an_approval_of_an_earlier_version_answer_as_before() {
+        long job = ((AcceptAnswer.Accepted) plain.intake.accept(request(GUEST, Map.of()), "ann"))
+                .refund()
+                .jobId();
+        store.asOwner("UPDATE refund_jobs SET sent_fields_hash = NULL WHERE id = " + job);
+
+        assertThat(sending.intake.accept(request(labels(1), REVERSAL)))
+                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(Holds.approvalDigest(store.rows.job(job), payment))
+                .isEqualTo(Sha256.hex(
+                        String.join("\0", "shop", payment, payment, "stripe", "acct_1/test", payment, "3000", "EUR")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
+    void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
+        long job = ((AcceptAnswer.Accepted) sending.intake.accept(request(GUEST, REVERSAL), "ann"))
+                .refund()
+                .jobId();
+        sending.approve(job);
+        assertThat(lacksApproval(job)).isFalse();
+
+        store.asOwner("UPDATE refund_jobs SET " + change + " WHERE id = " + job);
+
+        assertThat(lacksApproval(job)).isTrue();
+    }
+
+    private static boolean lacksApproval(long job) {
+        var row = store.rows.job(job);
+        var paid = store.rows.paymentOf(job);
+        return store.transactions.read(sql -> Holds.lacksApproval(sql, row, paid));
+    }
+
+    // Sending without the reversal
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void two_operators_send_a_refund_without_the_reversal_that_stripe_has_refused(boolean isReversedAlready) {
+        if (isReversedAlready) {
+            stripe.reverseTransfer(payment);
+        } else {
+            stripe.refuseNext(payment, SELLER_IS_EMPTY);
+        }
+        ValidRefundRequest request = request(GUEST, flags(true, true));
+        long job = sending.accept(request);
+        assertThat(sending.turn(job).equals("reversal_refused")).isEqualTo(isReversedAlready);
+
+        assertThat(sending.propose(job, SEND_WITHOUT_REVERSAL)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+        sending.approve(job);
+
+        assertThat(sending.turn(job)).isEqualTo("succeeded");
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L);
+        assertThat(received())
+                .doesNotContainKeys("reverse_transfer", "refund_application_fee")
+                .containsEntry("metadata[guest]", "Miller");
+        assertThat(sending.intake.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+    }
+
+    @Test
+    void no_new_key_is_taken_while_a_send_under_the_old_one_has_no_answer() {
+        stripe.refuseNext(payment, SELLER_IS_EMPTY);
+        long job = plain.accept(request(Map.of(), REVERSAL));
+        plain.turn(job);
+        plain.propose(job, SEND_AGAIN);
+        plain.approve(job);
+        // The second send pays. Its reply is lost, and Stripe's list does not show it.
+        stripe.forgetIdempotencyKeys();
+        stripe.injectFaults(payment, FakeProvider.Fault.REPLY_IS_LOST);
+        plain.turn(job);
+        store.rows.sendsWereBegun(job, "3 HOUR");
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'declined_after_unknown', next_run_at = NULL,"
+                        + " waits_for = 'review_declined_after_unknown' WHERE id = " + job);
+
+        assertThat(plain.propose(job, SEND_WITHOUT_REVERSAL))
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.LOOK_UP_FIRST));
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L);
+    }
+
+    @Test
+    void a_refused_refund_that_takes_nothing_back_has_no_such_choice() {
+        stripe.refuseNext(payment, "\"code\":\"a_new_code\"");
+        long job = sending.accept(request(Map.of("note", "&reverse_transfer=true"), flags(false, null)));
+        sending.turn(job);
+
+        assertThat(sending.look(job).choices())
+                .extracting(ReviewState.Choice::resolution)
+                .contains(SEND_AGAIN)
+                .doesNotContain(SEND_WITHOUT_REVERSAL);
+    }
+
+    private static RealAdapter atStripe(Map<String, String> settings) {
+        return new RealAdapter(store, new StripeProvider(), stripe, settings);
+    }
+
+    private ValidRefundRequest request(Map<String, String> metadata, Map<String, Object> fields) {
+        return RealAdapter.request(payment, metadata, fields);
+    }
+
+    /** A null leaves its field out. */
+    private static Map<String, Object> flags(Boolean transfer, Boolean fee) {
+        Map<String, Object> fields = new HashMap<>();
+        fields.compute("reverse_transfer", (name, none) -> transfer);
+        fields.compute("refund_application_fee", (name, none) -> fee);
+        return fields;
+    }
+
+    private static Map<String, String> labels(int count) {
+        return new HashMap<>(IntStream.range(0, count).boxed().collect(Collectors.toMap(n -> "label" + n, n -> "v")));
+    }
+
+    private Map<String, String> received() {
+        assertThat(stripe.receivedFields(payment)).hasSize(1);
+        return stripe.receivedFields(payment).getFirst();
+    }
+
+    private static String refusal(RealAdapter account, ValidRefundRequest request) {
+        var refused = (AcceptAnswer.Refused) account.intake.accept(request);
+        assertThat(refused.code()).isEqualTo(RefusalCode.BODY_INVALID);
+        assertThat(account.intake.exists(request.key())).isFalse();
+        return refused.message();
+    }
+}

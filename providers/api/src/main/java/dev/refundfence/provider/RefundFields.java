@@ -1,0 +1,170 @@
+package dev.refundfence.provider;
+
+import dev.refundfence.refund.ProviderFields;
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a caller may add to a refund for its provider. The application refuses anything else before it stores the refund. Immutable.
+ *
+ * @param types the provider fields, by the provider's own names. The adapter finds their values in {@link
+ *     SendRequest.CallerFields#providerFields}
+ * @param metadataLimits null if the provider's refunds have no metadata. The adapter finds it in {@link RefundLabels#metadata}
+ * @param sendsMetadata whether the account has the setting {@code send-metadata}. An adapter declares false
+ * @param hasReversal whether a text from {@link ProviderGateway#render} takes money back from the payment's seller. If the provider refuses
+ *     such a request, operators can have it rendered again {@link SendRequest.CallerFields#withoutReversal}
+ */
+public record RefundFields(
+        Map<String, FieldType> types,
+        @Nullable MetadataLimits metadataLimits,
+        boolean sendsMetadata,
+        Predicate<String> hasReversal) {
+
+    /** For a provider that takes nothing. */
+    public static final RefundFields NONE = new RefundFields(Map.of(), null, false, request -> false);
+
+    public RefundFields {
+        types = Map.copyOf(types);
+    }
+
+    /** These provider fields, without metadata or reversals. */
+    public static RefundFields of(Map<String, FieldType> types) {
+        return new RefundFields(types, null, false, NONE.hasReversal);
+    }
+
+    RefundFields sendingMetadata() {
+        return new RefundFields(types, metadataLimits, true, hasReversal);
+    }
+
+    /**
+     * What is wrong with a refund's fields, and the fix; null if nothing is. The message quotes no value. Metadata that is not sent has no
+     * limits.
+     *
+     * @param providerFields as {@link ProviderFields#copyOf} returns them
+     */
+    public @Nullable String firstError(Map<String, String> metadata, Map<String, Object> providerFields) {
+        String error = firstErrorOfObject("provider_fields", types, providerFields);
+        return error == null && sendsMetadata && metadataLimits != null ? metadataLimits.firstError(metadata) : error;
+    }
+
+    /** The type of a provider field. Every field is optional. */
+    public sealed interface FieldType {}
+
+    /** A {@link Boolean}. */
+    public record Flag() implements FieldType {}
+
+    /** A {@link Long}. */
+    public record WholeNumber() implements FieldType {}
+
+    /** A {@link String} of 1 to {@code maxLength} characters. */
+    public record Text(int maxLength) implements FieldType {}
+
+    /** A {@link List} of 1 to {@code maxItems} objects, each a {@link Map} with fields of these types. */
+    public record ListOf(Map<String, FieldType> types, int maxItems) implements FieldType {
+        public ListOf {
+            types = Map.copyOf(types);
+        }
+    }
+
+    private static @Nullable String firstErrorOfObject(String parent, Map<String, FieldType> types, Map<?, ?> fields) {
+        for (Map.Entry<?, ?> field : fields.entrySet()) {
+            String name = String.valueOf(field.getKey());
+            String path = ProviderFields.pathOf(parent, name);
+            FieldType type = types.get(name);
+            if (type == null) {
+                return path + " is not known at the payment's provider; "
+                        + (types.isEmpty()
+                                ? "it takes no provider fields, so leave them out"
+                                : "known are " + String.join(", ", new TreeSet<>(types.keySet())));
+            }
+            String error = firstErrorOfValue(path, type, field.getValue());
+            if (error != null) {
+                return error;
+            }
+        }
+        return null;
+    }
+
+    private static @Nullable String firstErrorOfValue(String path, FieldType type, Object value) {
+        return switch (type) {
+            case Flag flag -> value instanceof Boolean ? null : path + " must be true or false, without quotes";
+            case WholeNumber number -> value instanceof Long ? null : path + " must be a whole number, without quotes";
+            case Text(int maxLength) ->
+                value instanceof String text && !text.isEmpty() && text.length() <= maxLength
+                        ? null
+                        : path + " must be a text of 1 to " + maxLength + " characters";
+            case ListOf list -> firstErrorOfList(path, list, value);
+        };
+    }
+
+    private static @Nullable String firstErrorOfList(String path, ListOf type, Object value) {
+        if (!(value instanceof List<?> items) || items.isEmpty() || items.size() > type.maxItems()) {
+            return path + " must be a list of 1 to " + type.maxItems() + " objects";
+        }
+        for (int index = 0; index < items.size(); index++) {
+            String itemPath = path + "[" + index + "]";
+            String error = items.get(index) instanceof Map<?, ?> item
+                    ? firstErrorOfObject(itemPath, type.types(), item)
+                    : itemPath + " must be an object";
+            if (error != null) {
+                return error;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * How much of a caller's metadata fits into a refund. Lengths are in characters.
+     *
+     * @param maxKeys the provider's limit, less the keys that the adapter adds
+     * @param reservedKeys the keys by which we recognise our refunds. A caller may use none of them, in any spelling
+     */
+    public record MetadataLimits(int maxKeys, int maxKeyLength, int maxValueLength, Set<String> reservedKeys) {
+
+        // No brackets: in a form, the key "x][provider_key" would name a nested field.
+        private static final Pattern KEY_PATTERN = Pattern.compile("[\\p{L}\\p{N}_.: -]+");
+
+        public MetadataLimits {
+            reservedKeys = Set.copyOf(reservedKeys);
+        }
+
+        private @Nullable String firstError(Map<String, String> metadata) {
+            if (metadata.size() > maxKeys) {
+                return "metadata goes to the provider, and so may have at most " + maxKeys + " keys; it has "
+                        + metadata.size();
+            }
+            for (Map.Entry<String, String> label : new TreeMap<>(metadata).entrySet()) {
+                String key = label.getKey();
+                String path = ProviderFields.pathOf("metadata", key);
+                if (key.isBlank()
+                        || key.length() > maxKeyLength
+                        || !KEY_PATTERN.matcher(key).matches()) {
+                    return path + " goes to the provider, so its key must be 1 to " + maxKeyLength
+                            + " letters, digits, blanks or _ . : -";
+                }
+                if (reservedKeys.stream().anyMatch(ours -> plainSpelling(ours).equals(plainSpelling(key)))) {
+                    return path + " is set by Refund Fence at the provider; use another key";
+                }
+                if (label.getValue().length() > maxValueLength) {
+                    return path + " goes to the provider, and so may have at most " + maxValueLength + " characters";
+                }
+            }
+            return null;
+        }
+
+        // A report's columns are read without regard to case, so "Provider Key" could pass for "provider_key".
+        private static String plainSpelling(String key) {
+            return Normalizer.normalize(key, Normalizer.Form.NFKC)
+                    .toLowerCase(Locale.ROOT)
+                    .replaceAll("[^\\p{L}\\p{N}]", "");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.refundfence.app.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Provider fields over HTTP and at the desk. The stack's settings take a destination charge's transfer and fee back. */
+@EndToEndTest
+@Tag("slow")
+class ProviderFieldsIT {
+    private final Purchase purchase = Purchase.at("stripe");
+    private final String query = "?caller=" + Purchase.CALLER + "&key=" + purchase.key("r");
+
+    ProviderFieldsIT() {
+        SharedStack.STRIPE.captureDestinationCharge(purchase.id(), 10_000, "EUR", 500);
+    }
+
+    @Test
+    void an_approver_sees_the_fields_in_either_language_and_stripe_gets_them() {
+        String body = """
+                {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,"currency":"EUR",\
+                "provider_fields":{"refund_application_fee":false}}""".formatted(Purchase.CALLER, purchase.key("r"), purchase.id());
+        new OperatorProbe(SharedStack.STACK).post(SharedStack.STACK.operators().first(), "/refunds", body);
+        DeskClient desk = RefusalScene.desk();
+
+        assertThat(desk.open("/desk/approvals").text()).contains("Keep our application fee");
+        DeskClient.Page page = desk.open("/desk/approval" + query);
+        assertThat(page.text()).contains("Keep our application fee");
+        page.send("/desk/login/language", "language", "zh-Hant-TW");
+        page = desk.open("/desk/approval" + query);
+        assertThat(page.text()).contains("不退還平台手續費");
+        page.send("/desk/approvals/approve", "alone", "");
+
+        assertThat(purchase.awaitDecision("r")).isEqualTo("succeeded");
+        assertThat(purchase.fake().receivedFields(purchase.id()).getFirst())
+                .containsKey("reverse_transfer")
+                .doesNotContainKey("refund_application_fee");
+    }
+
+    @Test
+    void a_transfer_that_is_reversed_already_is_no_doubt_and_operators_send_without_it() {
+        SharedStack.STRIPE.reverseTransfer(purchase.id());
+        String body = """
+                {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":%s}}""";
+        assertThat(Purchase.SHOP
+                        .post("/v1/refunds", purchase.key("r"), body.formatted(purchase.id(), "1.5"))
+                        .text("detail"))
+                .startsWith("provider_fields.reverse_transfer must be");
+        assertThat(Purchase.SHOP
+                        .post("/v1/refunds", purchase.key("r"), body.formatted(purchase.id(), true))
+                        .status())
+                .isEqualTo(201);
+        assertThat(purchase.awaitDecision("r")).isEqualTo("manual_review");
+        DeskClient desk = RefusalScene.desk();
+
+        assertThat(desk.open("/desk/refund" + query).text())
+                .contains("Seller’s share cannot be taken back", "Take the transfer back from the seller")
+                .doesNotContainIgnoringCase("paid already");
+        assertThat(desk.open("/desk/decide" + query).offered()).contains("send_without_reversal");
+        Purchase.approve(purchase.propose("r", "send_without_reversal", ""));
+
+        assertThat(purchase.awaitDecision("r")).isEqualTo("succeeded");
+        purchase.assertPaidOnce(3_000);
+        assertThat(desk.open("/desk/refund" + query).text()).contains("Send it without the reversal");
+    }
+}
