@@ -139,6 +139,7 @@ public final class HttpRefundClient implements RefundClient {
         body.put("currency", refund.amount().currency());
         body.put("reason", refund.reason());
         body.put("metadata", refund.metadata());
+        body.put("provider_fields", refund.providerFields().isEmpty() ? null : refund.providerFields());
         body.put("bulk", refund.bulk());
         byte[] json = toJson(body);
         long endOfWait = System.nanoTime() + wait.toNanos();
