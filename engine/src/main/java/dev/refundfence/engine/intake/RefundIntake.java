@@ -166,7 +166,8 @@ public final class RefundIntake {
 
     /**
      * Fast path: accepts a caller's new refund, and runs {@code alongside} in the same transaction. If the request is a repeat, is for
-     * all that is left or is refused, or if {@code alongside} violates a unique key, it stores nothing and returns null; call {@link #accept} then.
+     * all that is left, does not fit the balance or is refused, or if {@code alongside} violates a unique key, it stores nothing and
+     * returns null; call {@link RefundRequests#accept} then.
      */
     public @Nullable Accepted tryToAccept(ValidRefundRequest request, Consumer<DSLContext> alongside) {
         if (request.all()) {
@@ -176,8 +177,12 @@ public final class RefundIntake {
         try {
             answer = transactions.run(sql -> {
                 alongside.accept(sql);
-                AcceptAnswer stored = store(sql, lockPayment(sql, request), request, null, null)
-                        .value();
+                LockedPayment payment = lockPayment(sql, request);
+                // The provider may know of a further capture, so it is asked before the balance decides anything.
+                RefusalCode unfit = payment == null ? null : balanceRefusal(payment, request);
+                AcceptAnswer stored = unfit == null
+                        ? store(sql, payment, request, null, null).value()
+                        : replayableRefusal(unfit, false);
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
                         : TransactionResult.rollBack(stored);
@@ -356,6 +361,16 @@ public final class RefundIntake {
         return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
+    /** Why the payment's balance speaks against the request, whatever a failover may have lost; null if it does not. */
+    private static @Nullable RefusalCode balanceRefusal(LockedPayment payment, ValidRefundRequest request) {
+        return request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor())
+                ? RefusalCode.BALANCE_CHANGED
+                : balanceRefusal(
+                        payment.row(),
+                        request.amount().minor(),
+                        () -> provisionalDeductions(payment.sql, payment.row(), payment.books()));
+    }
+
     /**
      * Why the payment cannot take the amount; null if it can. A refusal is final only if the amount would not fit even without the
      * provisional deductions.
@@ -460,16 +475,16 @@ public final class RefundIntake {
         boolean isOnlyLookedUp = false;
         RefusalCode refusal = resolved.refusalOfAll();
         if (refusal == null) {
-            refusal = hasSeenOtherBalance
-                    ? RefusalCode.BALANCE_CHANGED
-                    : balanceRefusal(
-                            payment.row(),
-                            request.amount().minor(),
-                            () -> provisionalDeductions(sql, payment.row(), payment.books()));
+            refusal = balanceRefusal(payment, request);
+            boolean isNeverSent = hasSeenOtherBalance || haveOtherRefundsTakenRoom(payment.row(), request);
+            // Example: 80.00 of 100.00 await an approval. A request for 30.00 is repeated until that is decided, and
+            // may then be paid, whereas a cancel would be final. Nobody repeats a batch's line.
+            boolean awaitsRepeat = isNeverSent && refusal == RefusalCode.BALANCE_UNDECIDED && batch == null;
             if (refusal != null
+                    && !awaitsRepeat
                     && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch)) {
                 refusal = null;
-                isOnlyLookedUp = hasSeenOtherBalance || haveOtherRefundsTakenRoom(payment.row(), request);
+                isOnlyLookedUp = isNeverSent;
             }
         }
         if (refusal == null

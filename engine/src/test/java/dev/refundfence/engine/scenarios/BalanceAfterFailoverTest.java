@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,9 +22,13 @@ class BalanceAfterFailoverTest extends PaymentWithAPast {
         failOverTwoHoursAgo();
     }
 
-    private void lostSend(String name, long minor) {
+    private String providerKey(String name) {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
-        webhook(provider.make(provider.contract().key().keyOf(key).value(), minor));
+        return provider.contract().key().keyOf(key).value();
+    }
+
+    private void lostSend(String name, long minor) {
+        webhook(provider.make(providerKey(name), minor));
         books.lookUpDue();
     }
 
@@ -51,6 +57,43 @@ class BalanceAfterFailoverTest extends PaymentWithAPast {
         assertThat(work(accepted("second", 3_000))).isEqualTo("cancelled");
         assertThat(work(first)).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(8_000L);
+    }
+
+    @Test
+    void a_request_that_fits_a_further_capture_is_paid() {
+        work(accepted("first", 8_000));
+        captured = 20_000;
+
+        assertThat(work(accepted("second", 3_000))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(8_000L, 3_000L);
+    }
+
+    @Test
+    void a_request_whose_room_awaits_an_approval_may_be_repeated() {
+        var key = new RefundKey(SHOP, new OperationKey(key("operator")));
+        job(requests.accept(
+                new ValidRefundRequest(key, id, euros(8_000), ValidRefundRequest.Extras.NONE, null), "ann"));
+
+        assertThat(ask("second", 3_000)).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+        assertThat(store.acceptances.exists(new RefundKey(SHOP, new OperationKey(key("second")))))
+                .isFalse();
+    }
+
+    @Test
+    void a_request_for_all_whose_lost_send_has_paid_a_returned_refund_again_succeeds() {
+        work(accepted("first", 10_000));
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(providerKey("lost"), 10_000);
+
+        assertThat(work(job(askForAll("lost", null)))).isEqualTo("succeeded");
+        assertThat(paid()).containsExactly(0L, 10_000L);
+    }
+
+    @Test
+    void a_request_for_all_is_refused_if_our_own_refunds_explain_all_that_the_provider_shows() {
+        work(accepted("first", 10_000));
+
+        assertThat(askForAll("all", null)).hasFieldOrPropertyWithValue("code", RefusalCode.EXCEEDS_REFUNDABLE);
     }
 
     @Test
