@@ -13,11 +13,14 @@ public final class InMemoryBindingStore implements NamespaceBinding.BindingStore
     /** Whether reads and writes fail. */
     public volatile boolean isAway;
 
+    public volatile Runnable duringRead = () -> {};
+
     /** Whether writes fail. */
     public volatile boolean isReadOnly;
 
     @Override
     public synchronized NamespaceBinding.VersionedBinding read() {
+        duringRead.run();
         if (isAway) {
             throw new NamespaceBinding.UnavailableException("away", null);
         }

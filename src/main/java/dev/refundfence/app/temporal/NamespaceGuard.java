@@ -164,12 +164,11 @@ final class NamespaceGuard implements AutoCloseable {
                         + TemporalBindingStore.WORKFLOW_ID;
             case SEAL_MISSING ->
                 "The other was sealed for a planned move, and this copy lacks the seal. Complete the copy, or point"
-                        + " REFUNDS_DB_URL at the other and call the move off."
+                        + " REFUNDS_DB_URL at the other, and call the move off if that is still sealed."
                         + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
             case REPLACED ->
                 "This is an old primary: an operator has accepted the other after a failover or a move. Point REFUNDS_DB_URL at that one."
-                        + "\nOnly if the other is gone for good: give this server a new identity (delete auto.cnf in its data"
-                        + " folder; on MariaDB, change server_id), and adopt it.";
+                        + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
             case ORIGINAL_IN_USE ->
                 "Id and schema are the same, but instances are still writing to the other."
                         + "\nAfter a failover, stop the old server or its instances first."

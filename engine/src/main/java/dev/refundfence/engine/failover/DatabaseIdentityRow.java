@@ -163,9 +163,9 @@ final class DatabaseIdentityRow {
                 && !owner.server().equals(server);
     }
 
-    /** Whether this is a copy of the database that Temporal's record names, on another server and not marked as restored. */
-    boolean isCopyOf(NamespaceBinding owner) {
-        return !isOnRecordedServer() && row.getServer().equals(owner.server());
+    /** Whether an operator has said that this is a backup which is to be adopted (docs/how-to/restore.md). */
+    boolean isMarkedAsRestored() {
+        return row.getServer().equals("restored");
     }
 
     /** Whether this is a copy on another server, and Temporal's record shows a seal that it lacks, whether that still stands or not. */

@@ -291,6 +291,11 @@ public final class FailoverMonitor {
         PossibleLoss lossAtRestart = others.possibleLossAtRestart(
                 entry != null && owner == null && witnesses.hasUncheckedRestart(others.serverStart()));
         Instant gapStart = others.heartbeatGapStart(lastHeartbeats != null, entry != null && owner == null);
+        // On another server Temporal is read anew, because a seal may be younger than the check's first reading. If
+        // that fails, so does the check, and the server takes no commit yet. No row is locked so far.
+        NamespaceBinding ownerAfterSwitch = transactions.hasCheckedAnotherServer(sql, DatabaseIdentityRow.server(sql))
+                ? bindingStore.read().owner()
+                : null;
         // The usual check does not lock the identity row. If an instance froze while holding that lock, no other
         // instance could renew its lease.
         DatabaseIdentityRow identity =
@@ -310,13 +315,14 @@ public final class FailoverMonitor {
                     new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
         }
         // No process has acknowledged anything on a copy without the seal. So it stops, and the move can be called off.
+        // A process starts there only once operators have chosen to restore, which costs an adoption.
         boolean startsOnCopy = lastBinding == null
                 && owner != null
-                && owner.seal() != null
-                && !owner.challenged()
-                && identity.isCopyOf(owner);
+                && identity.isCopyFromBeforeSealOf(owner)
+                && !identity.isMarkedAsRestored()
+                && !owner.isSealVoid();
         if (startsOnCopy
-                || wasLedToCopyWithoutSeal(sql, identity)
+                || (ownerAfterSwitch != null && identity.isCopyFromBeforeSealOf(ownerAfterSwitch))
                 || (sealedAt != null && !sql.fetchExists(DATABASE_SEAL, DATABASE_SEAL.UNSEALED_AT.ge(sealedAt)))) {
             return TransactionResult.rollBack(
                     new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others, false));
@@ -358,17 +364,6 @@ public final class FailoverMonitor {
                 nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal),
                 owner);
         return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
-    }
-
-    // Temporal is read anew, because the seal may be younger than the check's first reading. If Temporal is
-    // unavailable,
-    // the check fails, and the new server takes no commit yet.
-    private boolean wasLedToCopyWithoutSeal(DSLContext sql, DatabaseIdentityRow identity) {
-        if (!transactions.hasCheckedAnotherServer(sql, identity.server)) {
-            return false;
-        }
-        NamespaceBinding owner = bindingStore.read().owner();
-        return owner != null && identity.isCopyFromBeforeSealOf(owner);
     }
 
     // Looks for no loss, because another server and a long time without heartbeats are what a seal is for.

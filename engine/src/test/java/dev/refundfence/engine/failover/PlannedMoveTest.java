@@ -337,7 +337,7 @@ class PlannedMoveTest {
     }
 
     @Test
-    void copy_without_the_token_is_not_unsealed_and_waits_for_an_adoption() {
+    void copy_without_the_token_is_not_unsealed_and_starts_no_instance() {
         Runnable restore = backUp();
         seal();
         restore.run();
@@ -345,7 +345,7 @@ class PlannedMoveTest {
 
         assertThatThrownBy(() -> move.unseal(NEW_SERVER, ADA)).hasMessageContaining("does not show the seal");
 
-        assertThat(anotherInstance().check().state()).isEqualTo(UNADOPTED);
+        assertThat(anotherInstance().check().state()).isEqualTo(SEAL_MISSING);
     }
 
     @ParameterizedTest
@@ -398,6 +398,42 @@ class PlannedMoveTest {
         assertThat(start.isUsable()).isFalse();
         goBack.run();
         assertThat(move.unseal(SAME_SERVER, ADA).seal().phase()).isEqualTo(Phase.OPEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void after_the_unsealing_instances_start_on_a_copy_without_the_seal_only_if_it_is_marked_as_restored(
+            boolean isMoved) {
+        switchToCopyWithoutSeal();
+        String server = isMoved ? "the new server" : owner().server();
+        temporal.replace(
+                temporal.read(), new NamespaceBinding(owner().tables(), server, 0, "other", 1, 0, false, null, 1));
+
+        assertThat(anotherInstance().check().state()).isEqualTo(SEAL_MISSING);
+
+        store.asOwner("UPDATE database_identity SET server = 'restored'");
+        assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void replica_that_has_the_unsealing_and_lacks_later_commits_can_be_adopted() {
+        seal();
+        move.unseal(SAME_SERVER, ADA);
+        copyToNewServer();
+        temporal.replace(
+                temporal.read(),
+                new NamespaceBinding(owner().tables(), "the old server", 0, "other", 1, 0, false, null, 1));
+
+        assertThat(anotherInstance().adopt(ADA, true)).isEqualTo(UNADOPTED);
+    }
+
+    @Test
+    void check_of_another_server_holds_no_lock_while_it_waits_for_temporal() {
+        FailoverMonitor unaware = instanceThatMissesTheSeal();
+        copyToNewServer();
+        temporal.duringRead = () -> store.asOwner("SELECT id FROM database_identity FOR UPDATE NOWAIT");
+
+        assertThat(unaware.check().state()).isEqualTo(UNADOPTED);
     }
 
     @ParameterizedTest
