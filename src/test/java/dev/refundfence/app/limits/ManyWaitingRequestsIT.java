@@ -110,13 +110,16 @@ class ManyWaitingRequestsIT {
         while (waiters.size() < WAITERS) {
             waiters.add(waitForStripe());
             if (waiters.size() % AT_ONCE == 0) {
-                Waits.await().until(() -> refundsAtStripe() == waiters.size());
+                Waits.await()
+                        .failFast(() -> assertStillWaiting(waiters))
+                        .pollInterval(Duration.ofMillis(20))
+                        .until(() -> refundsAtStripe() == waiters.size());
             }
         }
         Waits.await().until(replies::hasQueuedThreads);
         Map<String, String> beside = serveOthers();
 
-        assertThat(waiters).noneMatch(CompletableFuture::isDone);
+        assertStillWaiting(waiters);
         System.out.printf("%-42s %10s %18s%n", "median of " + SAMPLES, "alone", WAITERS + " waiting");
         alone.forEach((what, value) -> System.out.printf("%-42s %10s %18s%n", what, value, beside.get(what)));
 
@@ -162,7 +165,7 @@ class ManyWaitingRequestsIT {
                         .contains("UP")));
         figures.put(
                 "a refund at PayPal, with its answer",
-                medianTime(() -> assertPaidOnce(refundAndWait("paypal", payPal), payPal)));
+                medianTime(() -> assertPaidOnce(refundAndWait("paypal", payPal, 60), payPal)));
         // A user sees its own connections.
         String connections =
                 "SELECT COUNT(*) FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND db = DATABASE()";
@@ -174,19 +177,26 @@ class ManyWaitingRequestsIT {
     }
 
     private CompletableFuture<Response> waitForStripe() {
-        return CompletableFuture.supplyAsync(() -> refundAndWait("stripe", stripe), Thread::startVirtualThread);
+        return CompletableFuture.supplyAsync(() -> refundAndWait("stripe", stripe, 600), Thread::startVirtualThread);
     }
 
-    private Response refundAndWait(String name, FakeProvider provider) {
+    private Response refundAndWait(String name, FakeProvider provider, int seconds) {
         String id = provider.paymentId(numbers.incrementAndGet());
         provider.capture(id, 10_000, "EUR");
         String body = "{\"payment\":%s,\"amount_minor\":3000,\"currency\":\"EUR\"}".formatted(payment(name, id));
-        return IntakeClient.send(shop.signed("POST", "/v1/refunds", id, body).header("Prefer", "wait=600"));
+        return IntakeClient.send(shop.signed("POST", "/v1/refunds", id, body).header("Prefer", "wait=" + seconds));
     }
 
     private static String payment(String provider, String id) {
         return "{\"provider\":\"%s\",\"provider_payment_id\":\"%s\",\"captured_minor\":10000,\"currency\":\"EUR\"}"
                 .formatted(provider, id);
+    }
+
+    private static void assertStillWaiting(List<CompletableFuture<Response>> waiters) {
+        assertThat(waiters.stream().filter(CompletableFuture::isDone))
+                .map(waiter -> waiter.join().raw().body())
+                .as("early answers")
+                .isEmpty();
     }
 
     private static void assertPaidOnce(Response answer, FakeProvider provider) {
