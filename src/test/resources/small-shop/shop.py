@@ -1,7 +1,7 @@
 """A small shop around the code of docs/how-to/replace-your-call-to-stripe.md, for ReplaceStripeCallIT.
 
 usage: python3 shop.py SCHEMA.sql CODE.py      It reads STRIPE_URL, and prints its port.
-POST /NAME calls that function with the JSON list in the body. An error of the network or of an API gets status 502.
+POST /NAME calls that function with the JSON list in the body. An error of the network, of an API or of a type gets status 502.
 """
 import json
 import os
@@ -44,8 +44,9 @@ class StripeRefund:
         return StripeRefund.call("", urllib.parse.urlencode(fields).encode(), headers)
 
     @staticmethod
-    def list(**fields):
-        page = StripeRefund.call("?limit=100&" + urllib.parse.urlencode(fields), None, {})
+    def list(stripe_account=None, **fields):
+        headers = {"Stripe-Account": stripe_account} if stripe_account else {}
+        page = StripeRefund.call("?limit=100&" + urllib.parse.urlencode(fields), None, headers)
         return SimpleNamespace(auto_paging_iter=lambda: page["data"])
 
 
@@ -64,6 +65,8 @@ class Handler(BaseHTTPRequestHandler):
             status, result = 200, functions[self.path[1:]](*arguments)
         except urllib.error.HTTPError as error:
             status, result = 502, json.load(error)
+        except TypeError:
+            status, result = 502, {"code": "type_error"}
         except OSError:
             status, result = 502, {"code": "no_reply"}
         body = json.dumps(result).encode()

@@ -100,7 +100,7 @@ class ReplaceStripeCallIT {
 
         clickThroughFaults(payment -> {
             long seen = shop.call("open_refund_form", payment).asLong();
-            return () -> shop.attempt("refund_click", payment, OWED, "EUR", seen);
+            return () -> click(payment, seen);
         });
 
         String unanswered = payment("our reply is lost, and a second click");
@@ -108,12 +108,15 @@ class ReplaceStripeCallIT {
         shop.loseNextReply();
         assertThat(click(unanswered, 10_000).text("code")).isEqualTo("no_reply");
         assertThat(click(unanswered, 10_000).text("code")).isEqualTo("balance_changed");
+        assertThat(shop.attempt("refund_click", unanswered, OWED, "eur", null).text("code"))
+                .as("a form without its hidden field")
+                .isEqualTo("type_error");
 
         String lasting = payment("our reply is lost, with a lasting id");
         shop.loseNextReply();
         assertThat(shop.attempt("refund_return", 7731, lasting, OWED, "EUR").text("code"))
                 .isEqualTo("no_reply");
-        shop.call("refund_return", 7731, lasting, OWED, "EUR");
+        shop.call("refund_return", "7731", lasting, "" + OWED, "eur");
 
         String goodwill = payment("5.00 in the dashboard while the form is open");
         shop.call("open_refund_form", goodwill);
@@ -151,6 +154,29 @@ class ReplaceStripeCallIT {
     }
 
     @Test
+    void a_past_refund_that_is_loaded_with_its_key_is_neither_paid_nor_booked_again() throws IOException {
+        open(SmallShop.blocks("idempotency_key=").replace("def refund_return", "def old_refund_return") + codeAfter());
+        String payment = payment("a repeat of a refund from before the change");
+        String id = shop.call("old_refund_return", 17, payment, OWED, "eur")
+                .get("id")
+                .asString();
+
+        var past = Map.of("amount_minor", OWED, "provider_refund_id", id, "operation_key", "return-17");
+        shop.call(
+                "fence",
+                "PUT",
+                "/v1/payments/" + payment,
+                Map.of("provider", "stripe", "provider_payment_id", payment, "earlier_refunds", List.of(past)));
+        JsonNode repeat = shop.call("refund_return", 17, payment, OWED, "eur");
+        shop.call("fetch_late_results", (Object) null);
+        deliverAllWebhooksAndPrintBooks("with the past loaded");
+
+        assertThat(repeat.get("state").asString()).isEqualTo("succeeded");
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
+        assertThat(shop.booked(payment)).containsExactly(OWED);
+    }
+
+    @Test
     void before_the_change_the_same_clicks_pay_twice() throws IOException {
         open(SmallShop.blocks("def fence", "def save", "amount=cents)", "idempotency_key=")
                 + webhookThatSkipsNothing());
@@ -170,6 +196,8 @@ class ReplaceStripeCallIT {
     void a_webhook_that_skips_nothing_books_our_refund_twice() throws IOException {
         open(codeAfter() + webhookThatSkipsNothing());
         String payment = payment("our reply is lost");
+        // Here Stripe's webhook comes last.
+        stripe.observeRequestsAndReplies((request, reply) -> {});
 
         shop.loseNextReply();
         shop.attempt("refund_return", 7732, payment, OWED, "EUR");
@@ -207,7 +235,7 @@ class ReplaceStripeCallIT {
                 "def fence",
                 "def save",
                 "def open_refund_form",
-                "# in capitals",
+                "# Stripe writes",
                 "def on_stripe_event",
                 "def fetch_late_results");
     }
@@ -233,8 +261,9 @@ class ReplaceStripeCallIT {
         return payment;
     }
 
+    /** A form gives texts, and Stripe's currencies are in lower case. */
     private Response click(String payment, long seen) {
-        return shop.attempt("refund_click", payment, OWED, "EUR", seen);
+        return shop.attempt("refund_click", payment, "" + OWED, "eur", "" + seen);
     }
 
     /** Gives the shop's webhook all events of the payment so far, the newest first. */
