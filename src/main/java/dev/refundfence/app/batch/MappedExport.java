@@ -175,7 +175,8 @@ final class MappedExport {
         if (!reason.isEmpty()) {
             cellByOwnColumn.put("reason", row -> reason);
         }
-        cellByOwnColumn.put("metadata.occasion", row -> occasion);
+        // Not as metadata, which may go to the provider, and must then be spelled alike in each upload.
+        cellByOwnColumn.put(COLUMN_PREFIX + "occasion", row -> occasion);
         cellByOwnColumn.put(COLUMN_PREFIX + "line", row -> Long.toString(row.number()));
         if (itemColumn != NONE) {
             cellByOwnColumn.put(COLUMN_PREFIX + "item", row -> row.cell(itemColumn));

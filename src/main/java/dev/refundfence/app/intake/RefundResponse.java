@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param reason The caller's reason for the refund, from the first request with this key.
  * @param metadata The caller's labels, from the first request with this key. Like the reason, they are absent once they have expired or
  *     were erased.
- * @param providerFields The fields for its provider. They are absent once they have expired or were erased.
+ * @param providerFields The fields for its provider, as they were requested. They are absent once they have expired or were erased.
+ * @param withoutReversal True if operators have decided that it takes nothing back from the seller and gives no fee back, whatever its
+ *     provider fields or the settings say. You then bear the refund. Otherwise it is absent.
  * @param bulk Whether the first request marked it as one of many that can wait, so that other refunds may overtake it.
  * @param batchId The batch (uploaded file) that it came from, if any.
  * @param state Where it stands (see docs/reference/state-machine.md).
@@ -67,6 +69,7 @@ record RefundResponse(
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
         @Nullable Map<String, Object> providerFields,
+        @Nullable Boolean withoutReversal,
         boolean bulk,
         @Nullable Long batchId,
         String state,
@@ -109,6 +112,7 @@ record RefundResponse(
                 stored.extras().reason(),
                 metadataOrNull(stored.extras()),
                 providerFieldsOrNull(stored.extras()),
+                refund.withoutReversal() ? true : null,
                 stored.extras().bulk(),
                 refund.batchId(),
                 refund.state(),
@@ -147,6 +151,7 @@ record RefundResponse(
                 request.extras().reason(),
                 metadataOrNull(request.extras()),
                 providerFieldsOrNull(request.extras()),
+                null,
                 request.extras().bulk(),
                 null,
                 refund.state().word(),

@@ -48,6 +48,14 @@ class ExportTest {
     }
 
     @Test
+    void the_occasion_is_no_metadata_that_a_repeat_would_have_to_spell_alike() throws IOException {
+        var line = (BatchLine.Parsed)
+                Exports.parse("id\nch_1\n".getBytes(UTF_8), ALL).getFirst();
+
+        assertThat(line.request().metadata()).isEmpty();
+    }
+
+    @Test
     void money_that_has_gone_back_is_not_refunded_again_by_default() throws IOException {
         assertThat(read("id,Status\nch_1,Refunded\nch_2,charged_back\nch_3,Reversed\nch_4,partially_refunded\n", ALL))
                 .containsExactly("Status: refunded", "Status: charged back", "Status: reversed", "ch_4 all");

@@ -8,6 +8,7 @@ import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.client.Refund;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,12 @@ class ProviderFieldsIT {
         String body = """
                 {"dry_run":false,"caller":"%s","operation_key":"%s","payment_id":"%s","amount_minor":3000,"currency":"EUR",\
                 "provider_fields":{"refund_application_fee":false}}""".formatted(Purchase.CALLER, purchase.key("r"), purchase.id());
-        new OperatorProbe(SharedStack.STACK).post(SharedStack.STACK.operators().first(), "/refunds", body);
+        var api = new OperatorProbe(SharedStack.STACK);
+        api.post(SharedStack.STACK.operators().first(), "/refunds", body);
+        assertThat(api.get("/refunds/" + Purchase.CALLER + "/" + purchase.key("r"))
+                        .body()
+                        .get("sent_fields"))
+                .hasToString("{\"refund_application_fee\":false}");
         DeskClient desk = RefusalScene.desk();
 
         assertThat(desk.open("/desk/approvals").text()).contains("Keep our application fee");
@@ -68,6 +74,28 @@ class ProviderFieldsIT {
 
         assertThat(purchase.awaitDecision("r")).isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
-        assertThat(desk.open("/desk/refund" + query).text()).contains("Send it without the reversal");
+        assertThat(desk.open("/desk/refund" + query).text())
+                .contains(
+                        "Send it without the reversal",
+                        "Nothing is taken back from the seller, and no fee is given back: we bear");
+        assertThat(Refund.fromJson(Purchase.SHOP
+                                .get("/v1/refunds/" + purchase.key("r"))
+                                .raw()
+                                .body())
+                        .withoutReversal())
+                .isTrue();
+    }
+
+    @Test
+    void the_desk_does_not_offer_to_ask_anew_without_the_fields() {
+        String body = """
+                {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":false}}""";
+        SharedStack.STRIPE.setInitialStatus(purchase.id(), "failed");
+        Purchase.SHOP.post("/v1/refunds", purchase.key("r"), body.formatted(purchase.id()));
+        assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
+
+        assertThat(RefusalScene.desk().open("/desk/refund" + query).text())
+                .contains("New refund cannot send those")
+                .doesNotContain("Ask for a new refund");
     }
 }

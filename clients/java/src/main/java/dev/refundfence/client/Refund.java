@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param providerRefundId the provider's id of the refund; null while none is known
  * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
  * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
+ * @param withoutReversal whether operators have decided that the refund takes nothing back from the payment's seller, whatever the
+ *     request's provider fields say
  */
 public record Refund(
         NewRefund request,
@@ -23,7 +25,19 @@ public record Refund(
         @Nullable Money paidAmount,
         @Nullable String providerRefundId,
         @Nullable String failureCode,
-        @Nullable String waitReason) {
+        @Nullable String waitReason,
+        boolean withoutReversal) {
+
+    /** A refund whose reversal, if it has one, was not dropped. */
+    public Refund(
+            NewRefund request,
+            State state,
+            @Nullable Money paidAmount,
+            @Nullable String providerRefundId,
+            @Nullable String failureCode,
+            @Nullable String waitReason) {
+        this(request, state, paidAmount, providerRefundId, failureCode, waitReason, false);
+    }
 
     /** A refund's state. An outcome can still change later, as from {@code SUCCEEDED} to {@code RETURNED} (docs/how-to/events.md). */
     public enum State {
@@ -106,6 +120,7 @@ public record Refund(
                 failureCode,
                 state.isClosed()
                         ? null
-                        : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"));
+                        : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"),
+                fields.isTrue("without_reversal"));
     }
 }

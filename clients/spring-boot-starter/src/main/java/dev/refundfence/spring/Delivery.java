@@ -147,8 +147,16 @@ final class Delivery {
      * if the request carries its payment, Refund Fence may store that under another id (Stripe's charge ch_1 as its payment intent pi_1).
      * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request. A request for all that is
      * left has no amount to compare, so that answer decides.
+     *
+     * <p>Only Refund Fence knows which fields for the provider belong to a key, so other fields count only if it answers with a conflict. A
+     * conflict alone does not count, because it can be forged through Temporal, and somebody might then ask again under a new key.
      */
     private static boolean isSameRefund(NewRefund request, Acceptance answer, Refund stored) {
+        boolean hasSameFields = stored.request().providerFields().equals(request.providerFields())
+                && stored.request().metadata().equals(request.metadata());
+        if (answer instanceof Acceptance.Conflict && !hasSameFields) {
+            return false;
+        }
         boolean isStored = answer instanceof Acceptance.Accepted
                 || answer instanceof Acceptance.AlreadyAccepted
                 || (answer instanceof Acceptance.Refused refused

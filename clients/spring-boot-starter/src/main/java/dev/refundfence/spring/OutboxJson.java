@@ -29,7 +29,7 @@ final class OutboxJson {
 
     static String toJson(NewRefund refund) {
         Map<String, @Nullable Object> body = paymentIdAndAmountFields(refund.paymentId(), refund.amount());
-        body.put("key", refund.key());
+        body.put(isUnderstoodByVersion01(refund) ? "key" : "operation_key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
         body.put("provider_fields", refund.providerFields().isEmpty() ? null : refund.providerFields());
@@ -38,6 +38,13 @@ final class OutboxJson {
         body.put("seen_refundable_minor", refund.seenRefundableMinor());
         body.put("payment", refund.payment() == null ? null : toJson(refund.payment()));
         return write(body);
+    }
+
+    // In a rolling deploy, a relay of version 0.1 ignores the fields that it does not know, and would send the rest.
+    // But
+    // it cannot read a body without the field "key", and then leaves the row for a later attempt.
+    private static boolean isUnderstoodByVersion01(NewRefund refund) {
+        return refund.providerFields().isEmpty() && !refund.all() && refund.seenRefundableMinor() == null;
     }
 
     static NewPayment parsePayment(String json) {
@@ -62,7 +69,7 @@ final class OutboxJson {
             labels.forEach((label, value) -> metadata.put((String) label, (String) value));
         }
         return new NewRefund(
-                requiredText(body, "key"),
+                requiredText(body, body.containsKey("key") ? "key" : "operation_key"),
                 requiredText(body, "payment_id"),
                 parseAmount(body),
                 (String) body.get("reason"),

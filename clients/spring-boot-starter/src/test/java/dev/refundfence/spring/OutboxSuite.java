@@ -503,6 +503,33 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void a_key_that_the_service_knows_with_other_provider_fields_is_a_problem() {
+        var request = new NewRefund("one", "pay", euros(30));
+        service.register(PAYMENT);
+        service.request(request);
+        commit(() -> refunds.request(request.withProviderFields(Map.of("reverse_transfer", true))));
+
+        relay.drain();
+
+        assertThat(heard()).isEmpty();
+        assertThat(problems()).singleElement().asString().contains("operation_key_conflict");
+    }
+
+    @Test
+    void a_request_that_version_0_1_would_misread_lacks_the_field_which_that_version_requires() {
+        var plain = new NewRefund("one", "pay", euros(30));
+
+        assertThat(OutboxJson.parseObject(OutboxJson.toJson(plain))).containsKey("key");
+        assertThat(List.of(
+                        plain.withProviderFields(Map.of("reverse_transfer", true)), plain.ifRefundableIs(euros(100))))
+                .allSatisfy(request -> {
+                    String body = OutboxJson.toJson(request);
+                    assertThat(OutboxJson.parseObject(body)).doesNotContainKey("key");
+                    assertThat(OutboxJson.parseRefund(body)).isEqualTo(request);
+                });
+    }
+
+    @Test
     void only_a_request_that_was_refused_as_wrong_can_be_corrected() {
         commit(() -> refunds.request("dollars", "pay", new Money(100, "USD")));
         commit(() -> refunds.request("early", "unregistered", euros(1)));

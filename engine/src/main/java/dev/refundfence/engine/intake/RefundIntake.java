@@ -492,7 +492,11 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
         RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
-        SentFields.store(row, request.extras(), contract.fields().sendsMetadata());
+        // An operator may ask under the caller's key without knowing its metadata. The caller's own request is then a
+        // repeat.
+        boolean lacksCallersMetadata =
+                operator != null && request.extras().metadata().isEmpty();
+        SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
         if (operator != null && batch == null) {
             OperatorActions.record(
                     sql,

@@ -36,7 +36,7 @@ public record RefundDetails(
     /**
      * The row of {@code refund_jobs}. {@code movedMinor} is the amount that was really paid, which may differ from the requested one; null
      * if none is recorded. {@code movedCurrency} is null unless it differs from the requested currency. {@code batchId} is null for a
-     * single refund.
+     * single refund. {@code withoutReversal}: operators have decided that it takes nothing back from the payment's seller.
      */
     public record Refund(
             String operationKey,
@@ -61,7 +61,8 @@ public record RefundDetails(
             Instant createdAt,
             Instant updatedAt,
             @Nullable Instant closedAt,
-            @Nullable Long batchId) {
+            @Nullable Long batchId,
+            boolean withoutReversal) {
 
         public RefundKey key() {
             return new RefundKey(new Caller(caller), new OperationKey(operationKey));

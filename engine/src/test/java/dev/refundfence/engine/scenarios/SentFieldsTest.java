@@ -246,6 +246,14 @@ class SentFieldsTest {
     }
 
     @Test
+    void the_callers_request_with_metadata_repeats_an_operators_request_under_its_key() {
+        sending.intake.accept(request(Map.of(), REVERSAL), "ann");
+
+        assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(sending.intake.accept(request(GUEST, Map.of()))).isInstanceOf(AcceptAnswer.Conflict.class);
+    }
+
+    @Test
     void a_key_and_an_approval_of_an_earlier_version_answer_as_before() {
         long job = ((AcceptAnswer.Accepted) plain.intake.accept(request(GUEST, Map.of()), "ann"))
                 .refund()
@@ -297,6 +305,7 @@ class SentFieldsTest {
         sending.approve(job);
 
         assertThat(sending.turn(job)).isEqualTo("succeeded");
+        assertThat(store.rows.lastEvent(job)).containsPattern("\"without_reversal\": ?true");
         assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(3_000L);
         assertThat(received())
                 .doesNotContainKeys("reverse_transfer", "refund_application_fee")

@@ -176,6 +176,12 @@ public final class Labels {
                 .toList();
     }
 
+    public static List<String> metadataColumns(Batch batch) {
+        return batch.header().stream()
+                .filter(column -> column.startsWith("metadata."))
+                .toList();
+    }
+
     private static String sentField(String name, Object value) {
         String explanation = Boolean.TRUE.equals(value) ? "field_on." + name : "field_off." + name;
         return value instanceof Boolean && Messages.exists(explanation)

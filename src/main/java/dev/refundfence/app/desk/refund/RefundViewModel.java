@@ -77,7 +77,12 @@ public record RefundViewModel(
             @Nullable String reason,
             Map<String, Object> sentFields,
             @Nullable String providerPaymentId,
-            AuditLog.@Nullable Entry handled) {}
+            AuditLog.@Nullable Entry handled) {
+
+        public boolean hasProviderFields() {
+            return sentFields.keySet().stream().anyMatch(name -> !name.startsWith("metadata."));
+        }
+    }
 
     public Refund refund() {
         return details.refund();

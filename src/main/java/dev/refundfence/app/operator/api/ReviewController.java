@@ -64,8 +64,15 @@ class ReviewController {
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
 
+    /**
+     * A refund with its history, and the facts that an operator decides on.
+     *
+     * @param sentFields What its request has for the provider, which an approval covers: the provider fields, and any metadata that is sent
+     *     as {@code metadata.NAME}.
+     */
     record RefundResponse(
             @JsonUnwrapped RefundDetails details,
+            Map<String, Object> sentFields,
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
     record Dismissed(int dismissed) {}
@@ -116,7 +123,8 @@ class ReviewController {
         // the details would let an operator decide on a change that they have not seen.
         ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(new Subject.OfRefund(key)));
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
-        return new RefundResponse(details, reviewState);
+        return new RefundResponse(
+                details, Objects.requireNonNull(refunds.find(key)).sentFields(), reviewState);
     }
 
     /**

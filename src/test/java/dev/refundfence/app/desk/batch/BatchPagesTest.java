@@ -75,8 +75,12 @@ class BatchPagesTest {
                 Map.of(),
                 Map.of("reverse_transfer", false));
         var file = new BatchUploads.FileInfo(
-                StoreFixture.SHOP, "ann", "fields.csv", List.of("payment_id", "provider_fields.reverse_transfer"), ",");
-        List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment, "FALSE"), request));
+                StoreFixture.SHOP,
+                "ann",
+                "fields.csv",
+                List.of("payment_id", "provider_fields.reverse_transfer", "metadata.guest"),
+                ",");
+        List<BatchLine> lines = List.of(new BatchLine.Parsed(2, List.of(payment, "FALSE", ""), request));
         long withFields = new BatchUploads(store.transactions)
                 .upload(file, lines.iterator(), Sha256.hex("fields of " + payment))
                 .batch()
@@ -86,6 +90,7 @@ class BatchPagesTest {
         assertThat(bob.open("/desk/batch?id=" + withFields).text())
                 .contains(
                         "This file has fields for the provider",
+                        "This file has metadata: metadata.guest.",
                         "Let the seller keep the transfer",
                         "provider_fields.reverse_transfer is not known at the payment's provider");
     }

@@ -171,7 +171,8 @@ final class SampleRefund {
                 NOW,
                 NOW,
                 null,
-                null);
+                null,
+                false);
         var details = new RefundDetails(
                 refund,
                 claims,

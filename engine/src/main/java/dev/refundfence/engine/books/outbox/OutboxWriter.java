@@ -80,6 +80,7 @@ public final class OutboxWriter {
                 "moved_currency",
                 moved == null || moved.currency().equals(row.getCurrency()) ? null : moved.currency());
         refund.put("currency", row.getCurrency());
+        refund.put("without_reversal", row.getWithoutReversal() ? Boolean.TRUE : null);
         refund.put("state", row.getState().word());
         refund.put("next_action", isOpen ? row.getNextAction().word() : null);
         refund.put("attempt", row.getAttempt());

@@ -27,8 +27,8 @@ final class StripeGateway extends HttpGateway {
 
     static final String REFUNDS_PATH = "/v1/refunds";
 
-    /** Far larger than a page of 100 refunds with their metadata. */
-    private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
+    /** A page has 100 refunds, each with up to 50 labels of 540 characters, and JSON may escape a character as six bytes. */
+    private static final int MAX_BODY_BYTES = 16 * 1024 * 1024;
 
     StripeGateway(ProviderSettings settings) {
         super(settings, MAX_BODY_BYTES);

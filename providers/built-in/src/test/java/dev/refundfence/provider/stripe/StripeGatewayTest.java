@@ -37,6 +37,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,6 +153,29 @@ class StripeGatewayTest {
                             .outcome())
                     .isEqualTo(new Succeeded("re_1"));
             assertThat(server.requests()).singleElement().asString().startsWith("GET /v1/refunds/re_1 HTTP/1.1\r\n");
+        }
+    }
+
+    @Test
+    void a_page_of_refunds_with_the_most_metadata_is_read() throws IOException {
+        String labels = IntStream.range(0, 48)
+                .mapToObj(n -> "\"%040d\":\"%s\",".formatted(n, "v".repeat(500)))
+                .collect(Collectors.joining());
+        String ours = refund("succeeded").replaceFirst("\"metadata\": ?\\{", "$0" + labels);
+        String page = page(
+                false,
+                IntStream.rangeClosed(1, 100)
+                        .mapToObj(n -> n == 1
+                                ? ours
+                                : ours.replace("re_1", "re_" + n).replace(PROVIDER_KEY.value(), "other" + n))
+                        .collect(Collectors.joining(",")));
+        assertThat(page.length()).isGreaterThan(2_500_000);
+
+        try (RawServer server = new RawServer(answering(200, page))) {
+            assertThat(gateway(server.address())
+                            .lookUp(sendRequest(null), LookupWay.LIST_BY_PAYMENT)
+                            .outcome())
+                    .isEqualTo(new Succeeded("re_1"));
         }
     }
 
