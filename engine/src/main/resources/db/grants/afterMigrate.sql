@@ -2,7 +2,7 @@
 -- neither UPDATE nor DELETE. Runs after every migration; granting again changes nothing.
 -- UPDATE names columns where the others say whose money goes where: what was requested or proposed never changes.
 -- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
-GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, currency, captured_minor, id_corrected_at,
+GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, seller, currency, captured_minor, id_corrected_at,
     reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,

@@ -166,3 +166,8 @@ ALTER TABLE database_identity ADD COLUMN moves BIGINT NOT NULL DEFAULT 0;
 
 -- When the gap of closed_epoch was closed. Null if version 0.1.0 closed it, whose operators vouched for no repeated requests.
 ALTER TABLE closed_webhook_gaps ADD COLUMN closed_at DATETIME(6) NULL;
+
+-- The seller's account at the provider that holds the payment, such as a Stripe Connect account; null for the merchant's own payment.
+-- Every call about the payment names it. It cannot change once a refund was sent.
+ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
+ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;

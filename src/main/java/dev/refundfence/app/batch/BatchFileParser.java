@@ -130,10 +130,18 @@ final class BatchFileParser implements Iterator<BatchLine> {
     }
 
     private Columns expectedColumns(String amount) {
-        return header.stream().anyMatch(name -> name.startsWith("provider") || name.startsWith("captured"))
+        return header.stream()
+                        .anyMatch(name ->
+                                name.startsWith("provider") || name.startsWith("captured") || name.equals("seller"))
                 ? new Columns(
                         List.of("operation_key", "provider", "provider_payment_id", amount),
-                        List.of("currency", "payment_id", "provider_account", majorOrMinorColumn("captured"), "reason"))
+                        List.of(
+                                "currency",
+                                "payment_id",
+                                "provider_account",
+                                "seller",
+                                majorOrMinorColumn("captured"),
+                                "reason"))
                 : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
     }
 
@@ -286,7 +294,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 metadata);
     }
 
-    /** The payment to register before it is refunded; null if the line's {@code provider*} and {@code captured} cells are all empty. */
+    /** The payment to register before it is refunded; null if the line's {@code provider*}, {@code seller} and {@code captured} cells are all empty. */
     private @Nullable ValidPaymentRequest parsePayment(Fields row, String paymentId) throws InvalidValueException {
         Money captured = row.optional(majorOrMinorColumn("captured")) == null
                 ? null
@@ -294,6 +302,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
         String account = row.optional("provider_account");
         if (captured == null
                 && account == null
+                && row.optional("seller") == null
                 && row.optional("provider") == null
                 && row.optional("provider_payment_id") == null) {
             return null;
@@ -304,6 +313,7 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 row.text("provider").toLowerCase(Locale.ROOT),
                 account,
                 row.text("provider_payment_id"),
+                row.optional("seller"),
                 captured == null ? null : captured.minor(),
                 captured == null ? null : captured.currency(),
                 null,

@@ -22,6 +22,8 @@ import org.springframework.web.bind.annotation.BindParam;
  * @param statuses The statuses to refund, separated by commas; other lines are left out. The default is all but empty ones and those that mean
  *     unpaid or paid back, such as Failed, Cancelled or Refunded.
  * @param reason The reason of every refund. Some providers show it to the customer.
+ * @param seller The seller on whose account all the payments are, such as {@code acct_…} for direct charges of Stripe Connect.
+ * @param sellerColumn Instead of {@code seller}: the column with each payment's seller. An empty cell stands for your own account.
  */
 public record ExportMapping(
         @Nullable String occasion,
@@ -36,11 +38,13 @@ public record ExportMapping(
         @BindParam("item_column") @Nullable String itemColumn,
         @BindParam("status_column") @Nullable String statusColumn,
         @Nullable String statuses,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @Nullable String seller,
+        @BindParam("seller_column") @Nullable String sellerColumn) {
 
     /** For a file in our own format. */
     static final ExportMapping NONE =
-            new ExportMapping(null, null, null, null, null, null, null, null, null, null, null, null, null);
+            new ExportMapping(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     boolean isGiven() {
         return !equals(NONE);

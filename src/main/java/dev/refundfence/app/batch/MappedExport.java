@@ -43,8 +43,10 @@ final class MappedExport {
     private final String amount;
     private final String currency;
     private final String reason;
+    private final String seller;
     private final int providerPaymentIdColumn;
     private final int paymentIdColumn;
+    private final int sellerColumn;
     private final int amountColumn;
     private final int currencyColumn;
     private final int capturedColumn;
@@ -71,6 +73,8 @@ final class MappedExport {
         amount = text(mapping.amount()).toLowerCase(Locale.ROOT);
         currency = text(mapping.currency()).toUpperCase(Locale.ROOT);
         reason = text(mapping.reason());
+        seller = text(mapping.seller());
+        sellerColumn = find(mapping.sellerColumn());
         providerPaymentIdColumn = find(mapping.providerPaymentIdColumn());
         paymentIdColumn = find(mapping.paymentIdColumn());
         amountColumn = find(mapping.amountColumn());
@@ -85,6 +89,7 @@ final class MappedExport {
                     .forEach(statuses::add);
         }
         requirePayment(providers);
+        requireSeller(providers);
         requireAmount();
         require(
                 reason.length() <= RefundRequestValidator.MAX_REASON_LENGTH,
@@ -132,6 +137,18 @@ final class MappedExport {
                 "the first row looks like a payment; put a row with the columns' names above it");
     }
 
+    private void requireSeller(Providers providers) {
+        if (seller.isEmpty() && sellerColumn == NONE) {
+            return;
+        }
+        require(
+                seller.isEmpty() || sellerColumn == NONE,
+                "give either one seller for every line (seller), or its column (seller_column)");
+        require(
+                !provider.isEmpty() && providers.get(provider).supportsSellers(),
+                "name a seller (seller, seller_column) only together with a provider that has sellers");
+    }
+
     private void requireAmount() {
         require(
                 amount.isEmpty() != (amountColumn == NONE),
@@ -166,6 +183,9 @@ final class MappedExport {
         if (!provider.isEmpty()) {
             cellByOwnColumn.put("provider", row -> provider);
             cellByOwnColumn.put("provider_payment_id", row -> row.cell(providerPaymentIdColumn));
+        }
+        if (!seller.isEmpty() || sellerColumn != NONE) {
+            cellByOwnColumn.put("seller", row -> sellerColumn == NONE ? seller : row.cell(sellerColumn));
         }
         if (capturedColumn != NONE) {
             cellByOwnColumn.put("captured", row -> plainAmount(row, capturedColumn));
@@ -206,7 +226,9 @@ final class MappedExport {
                         statusColumn,
                         statuses,
                         reason)
-                .toString();
+                + (cellByOwnColumn.containsKey("seller")
+                        ? List.of(seller, sellerColumn).toString()
+                        : "");
     }
 
     List<String> header() {
@@ -279,7 +301,14 @@ final class MappedExport {
 
     /** Whether it would go unnoticed if this row's last cell were cut short, and change what is paid. */
     boolean dependsOnLastCell() {
-        return List.of(providerPaymentIdColumn, paymentIdColumn, amountColumn, capturedColumn, itemColumn, statusColumn)
+        return List.of(
+                        providerPaymentIdColumn,
+                        paymentIdColumn,
+                        sellerColumn,
+                        amountColumn,
+                        capturedColumn,
+                        itemColumn,
+                        statusColumn)
                 .contains(columns.names().size() - 1);
     }
 

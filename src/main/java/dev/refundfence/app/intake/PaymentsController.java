@@ -67,6 +67,8 @@ class PaymentsController {
      * @param providerAccount The provider's account that took the payment. If it is given, it must be the configured
      *     one.
      * @param providerPaymentId The provider's id of the payment, in the form that our documentation of that provider describes.
+     * @param seller The seller's account that holds the payment, such as {@code acct_…} for a direct charge of Stripe Connect. Leave it out
+     *     for a payment on your own account.
      * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
      *     ask the provider.
      * @param currency The ISO 4217 code, in upper case.
@@ -78,6 +80,7 @@ class PaymentsController {
             String provider,
             @Nullable String providerAccount,
             String providerPaymentId,
+            @Nullable String seller,
             @Nullable Long capturedMinor,
             @Nullable String currency,
             @Nullable List<EarlierRefundBody> earlierRefunds) {
@@ -97,6 +100,7 @@ class PaymentsController {
                     provider,
                     providerAccount,
                     providerPaymentId,
+                    seller,
                     capturedMinor,
                     currency,
                     earlier,
@@ -168,8 +172,8 @@ class PaymentsController {
     }
 
     /**
-     * Replaces a registration that was wrong. The provider, the provider's id of the payment and the currency can change until a refund is
-     * sent. The amount can always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel
+     * Replaces a registration that was wrong. The provider, the provider's id of the payment, its seller and the currency can change
+     * until a refund is sent. The amount can always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel
      * any that is wrong too.
      */
     @PostMapping("/correction")
@@ -259,6 +263,7 @@ class PaymentsController {
      * @param provider The provider's name.
      * @param providerAccount The provider's account that took it.
      * @param providerPaymentId The provider's id of it.
+     * @param seller The seller's account that holds it. A payment on your own account has none.
      * @param currency The currency of all its amounts.
      * @param capturedMinor What was captured.
      * @param reservedMinor The sum of its unfinished refunds.
@@ -276,6 +281,7 @@ class PaymentsController {
             String provider,
             String providerAccount,
             String providerPaymentId,
+            @Nullable String seller,
             String currency,
             long capturedMinor,
             long reservedMinor,
@@ -300,6 +306,7 @@ class PaymentsController {
                     stored.payment().providerRef().provider(),
                     stored.payment().providerRef().account(),
                     stored.payment().providerRef().providerPaymentId(),
+                    stored.payment().seller(),
                     stored.payment().captured().currency(),
                     stored.payment().captured().minor(),
                     stored.reservedMinor(),

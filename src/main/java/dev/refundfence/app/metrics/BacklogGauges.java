@@ -119,6 +119,7 @@ class BacklogGauges {
     // (15.00, not 1500), because alerts print the value as it is.
     private static Map<Tags, BigDecimal> missingBalances(List<LowBalance> balances) {
         return balances.stream()
+                .filter(low -> !low.ofSeller())
                 .collect(Collectors.toMap(
                         low -> Tags.of("provider", low.provider(), "currency", low.currency()),
                         low -> BigDecimal.valueOf(low.missingMinor(), Money.decimals(low.currency()))));

@@ -147,6 +147,11 @@ class WebhookController {
         String provider = endpoint.origin().provider();
         switch (message) {
             case WebhookMessage.Batch batch -> batch.messages().forEach(each -> storeIgnoreOrReject(endpoint, each));
+            case WebhookMessage.OfSeller ofSeller -> {
+                if (inbox.isAboutRegisteredPayment(endpoint.origin(), ofSeller)) {
+                    storeIgnoreOrReject(endpoint, ofSeller.message());
+                }
+            }
             case WebhookMessage.Rejected rejected -> {
                 logRefusal(provider, rejected.why());
                 throw toProblem(provider, rejected);

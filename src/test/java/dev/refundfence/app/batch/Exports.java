@@ -68,6 +68,8 @@ final class Exports {
                 given.get("item_column"),
                 given.get("status_column"),
                 given.get("statuses"),
-                given.get("reason"));
+                given.get("reason"),
+                given.get("seller"),
+                given.get("seller_column"));
     }
 }

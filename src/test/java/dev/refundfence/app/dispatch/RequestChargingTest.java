@@ -7,8 +7,10 @@ import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.ProcessingConfiguration;
 import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.provider.PaymentQuery;
 import io.micrometer.observation.ObservationRegistry;
 import java.io.IOException;
 import java.util.HashMap;
@@ -76,7 +78,9 @@ class RequestChargingTest {
             new ProcessingConfiguration()
                     .providers(properties, scene.balances, new ProviderCallObserver(ObservationRegistry.NOOP))
                     .get("ledger")
-                    .find("re_1", fake.paymentId(1));
+                    .find(
+                            "re_1",
+                            new PaymentQuery("ledger", "default", fake.paymentId(1), new Money(0, "EUR"), null, null));
             scene.admissions.admitDueWork();
 
             assertThat(SharedTables.SQL

@@ -93,7 +93,8 @@ class MetricNamesTest {
                                         0,
                                         0,
                                         1,
-                                        List.of(new LowBalance("ledger", "EUR", 2, 9_000, Instant.EPOCH)))),
+                                        List.of(new LowBalance(
+                                                "ledger", "EUR", 2, 9_000, Instant.EPOCH, false, null)))),
                         REGISTRY)
                 .refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));

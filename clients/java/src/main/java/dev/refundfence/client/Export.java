@@ -35,6 +35,16 @@ public final class Export {
         return with("provider", provider).with("provider_payment_id_column", column);
     }
 
+    /** The seller on whose account all the payments are, such as {@code acct_…}. It needs {@link #providerPaymentIdColumn}. */
+    public Export seller(String account) {
+        return with("seller", account);
+    }
+
+    /** The column with each payment's seller. An empty cell stands for a payment on your own account. */
+    public Export sellerColumn(String column) {
+        return with("seller_column", column);
+    }
+
     /** The column with your own id of the payment. Without {@link #providerPaymentIdColumn}, the payments must be registered. */
     public Export paymentIdColumn(String column) {
         return with("payment_id_column", column);

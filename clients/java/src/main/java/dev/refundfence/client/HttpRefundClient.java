@@ -87,6 +87,7 @@ public final class HttpRefundClient implements RefundClient {
         body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
+        body.put("seller", payment.seller());
         if (payment.captured() != null) {
             body.put("captured_minor", payment.captured().minor());
             body.put("currency", payment.captured().currency());

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param captured the total captured so far, more than zero; null makes the service ask the provider for it, which not every provider
  *     supports
  * @param earlierRefunds all refunds of the payment that other systems have made (docs/how-to/change-over.md); may be empty
+ * @param seller the seller's account that holds the payment, such as {@code acct_…} for a direct charge of Stripe Connect; null for a
+ *     payment on your own account
  */
 public record NewPayment(
         String paymentId,
@@ -24,7 +26,8 @@ public record NewPayment(
         @Nullable String providerAccount,
         String providerPaymentId,
         @Nullable Money captured,
-        List<EarlierRefund> earlierRefunds) {
+        List<EarlierRefund> earlierRefunds,
+        @Nullable String seller) {
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
     public NewPayment {
@@ -39,7 +42,7 @@ public record NewPayment(
 
     /** Creates a payment of the merchant account that the service now uses at that provider, without {@link #earlierRefunds}. */
     public NewPayment(String paymentId, String provider, String providerPaymentId, @Nullable Money captured) {
-        this(paymentId, provider, null, providerPaymentId, captured, List.of());
+        this(paymentId, provider, null, providerPaymentId, captured, List.of(), null);
     }
 
     /**
@@ -52,13 +55,20 @@ public record NewPayment(
 
     /** A copy with these {@link #earlierRefunds}. */
     public NewPayment withEarlierRefunds(List<EarlierRefund> refunds) {
-        return new NewPayment(paymentId, provider, providerAccount, providerPaymentId, captured, refunds);
+        return new NewPayment(paymentId, provider, providerAccount, providerPaymentId, captured, refunds, seller);
     }
 
-    /** Whether {@code other} has the same provider, account, provider payment id and currency. A null account or currency matches any. */
+    /** A copy with this {@link #seller}; null for a payment on your own account. */
+    public NewPayment withSeller(@Nullable String account) {
+        return new NewPayment(
+                paymentId, provider, providerAccount, providerPaymentId, captured, earlierRefunds, account);
+    }
+
+    /** Whether {@code other} has the same provider, account, provider payment id, seller and currency. A null account or currency matches any. */
     public boolean isSameAtProviderAs(NewPayment other) {
         return provider.equals(other.provider)
                 && providerPaymentId.equals(other.providerPaymentId)
+                && Objects.equals(seller, other.seller)
                 && (providerAccount == null
                         || other.providerAccount == null
                         || providerAccount.equals(other.providerAccount))

@@ -50,7 +50,8 @@ final class OutboxJson {
                         ? entries.stream()
                                 .map(entry -> parseEarlierRefund((Map<?, ?>) entry))
                                 .toList()
-                        : List.of());
+                        : List.of(),
+                (String) body.get("seller"));
     }
 
     static NewRefund parseRefund(String json) {
@@ -95,6 +96,7 @@ final class OutboxJson {
         body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
+        body.put("seller", payment.seller());
         body.put(
                 "earlier_refunds",
                 payment.earlierRefunds().stream()

@@ -643,7 +643,8 @@ abstract class OutboxSuite {
                 List.of(
                         new EarlierRefund(3_000, Instant.parse("2026-06-14T09:30:00Z"), "re_1", "old"),
                         new EarlierRefund(1, null, null, null),
-                        new EarlierRefund(2, null, null, null, true)));
+                        new EarlierRefund(2, null, null, null, true)),
+                "acct_seller");
         var request = new NewRefund("one", payment, euros(30))
                 .withReason("broken", Map.of("ticket", "7"))
                 .asBulk();

@@ -405,6 +405,7 @@ record BatchAcceptance(
         return new RefundIntake.BatchRequest(
                 request,
                 CheckedLine.providerPaymentRef(checked),
+                checked.getSeller(),
                 checked.getNewestChecked(),
                 checked.getFirstAskedAt(),
                 isConfirmed ? checked.getShownOutsideMinor() : null);

@@ -183,7 +183,11 @@ final class BatchCheck {
                 PaymentsRecord row = known.row;
                 byLine.put(
                         line.getLine(),
-                        new ProviderRef(row.getProvider(), row.getProviderAccount(), row.getProviderPaymentId()));
+                        new ProviderRef(
+                                row.getProvider(),
+                                row.getProviderAccount(),
+                                row.getProviderPaymentId(),
+                                row.getSeller()));
             }
         }
         return byLine;
@@ -344,6 +348,7 @@ final class BatchCheck {
         verdict.setProvider(row.getProvider());
         verdict.setProviderAccount(row.getProviderAccount());
         verdict.setProviderPaymentId(row.getProviderPaymentId());
+        verdict.setSeller(row.getSeller());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
         verdict.setNewestChecked(payment.newestRefundId());
         verdict.setSeenMoney(
@@ -477,7 +482,7 @@ final class BatchCheck {
         int checked = verdicts.getLast().getLine();
         boolean isComplete = checked == batch.getLineCount();
         List<BatchReports.Total> sums = totals.values().stream()
-                .map(total -> isComplete ? withBalanceAndSendingTime(total) : total)
+                .map(total -> isComplete ? withBalanceAndSendingTime(total, verdicts) : total)
                 .toList();
         return transactions.writeHousekeeping(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
@@ -505,10 +510,20 @@ final class BatchCheck {
         });
     }
 
-    private BatchReports.Total withBalanceAndSendingTime(BatchReports.Total total) {
+    private BatchReports.Total withBalanceAndSendingTime(BatchReports.Total total, List<BatchVerdictsRecord> unstored) {
         String provider = total.provider();
+        // Sellers pay their own refunds, so the merchant's balance says nothing about such a batch.
+        boolean hasSellers =
+                unstored.stream().anyMatch(line -> line.getSeller() != null && provider.equals(line.getProvider()))
+                        || transactions.read(sql -> sql.fetchExists(
+                                BATCH_VERDICTS,
+                                BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
+                                BATCH_VERDICTS.PROVIDER.eq(provider),
+                                BATCH_VERDICTS.SELLER.isNotNull()));
         return total.withProviderFacts(
-                providers.merchantBalance(provider, total.amount().currency()),
+                hasSellers
+                        ? null
+                        : providers.merchantBalance(provider, total.amount().currency()),
                 providers.secondsPerRefund(provider),
                 providers.payments().readsEachPayment(provider));
     }

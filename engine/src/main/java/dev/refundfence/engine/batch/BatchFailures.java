@@ -8,6 +8,7 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -43,12 +45,17 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     private static final int FEWEST_FAILURES = TRIAL_LINES / 2 + 1;
 
-    // A low balance has a pause of its own, which ends by itself.
+    // A low balance has a pause of its own, which ends by itself. One seller's trouble says nothing about other lines.
+    private static final Set<ReviewReason> NO_FAILURES = Set.of(
+            ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.SELLER_DISCONNECTED);
+    private static final List<WaitsFor> WAITS_FOR_SELLER =
+            List.of(WaitsFor.Simple.SELLER_BALANCE_LOW, new WaitsFor.Stopped(StopReason.SELLER_DISCONNECTED));
+
     private static final Condition HAS_FAILED = REFUND_JOBS
             .BATCH_STATUS
             .in(RefundState.FAILED.word(), RefundState.RETURNED.word())
             .or(REFUND_JOBS.BATCH_STATUS.in(Stream.of(ReviewReason.values())
-                    .filter(reason -> reason != ReviewReason.INSUFFICIENT_BALANCE)
+                    .filter(reason -> !NO_FAILURES.contains(reason))
                     .map(reason -> new WaitsFor.Review(reason).word())
                     .toList()));
 
@@ -144,7 +151,9 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now, Instant unsealedAt) {
         boolean isUnderWay = refund.getState() == RefundState.RUNNING
-                || (refund.getState() == RefundState.READY && !(refund.getWaitsFor() instanceof WaitsFor.Held));
+                || (refund.getState() == RefundState.READY
+                        && !(refund.getWaitsFor() instanceof WaitsFor.Held)
+                        && !WAITS_FOR_SELLER.contains(refund.getWaitsFor()));
         Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
         Instant since = sentAt.isAfter(unsealedAt) ? sentAt : unsealedAt;
         return isUnderWay && now.isBefore(since.plus(LONGEST_WAIT_FOR_ANSWER));

@@ -55,7 +55,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             .toList();
     /** The reviews that follow the provider's refusal of a send. After a cancel, their refunds are not sent again. */
     private static final List<ReviewReason> REFUSED_SENDS =
-            List.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.REFUSAL_UNCLEAR);
+            List.of(ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.REFUSAL_UNCLEAR);
 
     /**
      * The payable lines of one provider and currency, as they were checked. A start that does not confirm the lines that look repeated

@@ -90,7 +90,8 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     /** The payment that a checked line registers. Call it only if {@code checked} has a captured amount. */
     static Payment paymentToRegister(String caller, BatchVerdictsRecord checked) {
         var captured = new Money(checked.getCapturedMinor(), checked.getCurrency());
-        return new Payment(new Caller(caller), checked.getPaymentId(), providerPaymentRef(checked), captured);
+        return new Payment(
+                new Caller(caller), checked.getPaymentId(), providerPaymentRef(checked), captured, checked.getSeller());
     }
 
     static Payment.ProviderRef providerPaymentRef(BatchVerdictsRecord checked) {

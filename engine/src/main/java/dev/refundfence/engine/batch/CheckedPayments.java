@@ -317,6 +317,7 @@ final class CheckedPayments implements KnownPayments {
                 BATCH_VERDICTS.PROVIDER,
                 BATCH_VERDICTS.PROVIDER_ACCOUNT,
                 BATCH_VERDICTS.PROVIDER_PAYMENT_ID,
+                BATCH_VERDICTS.SELLER,
                 BATCH_VERDICTS.CURRENCY);
         Field<BigDecimal> refundedByLines = DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR);
         sql.select(paymentColumns)

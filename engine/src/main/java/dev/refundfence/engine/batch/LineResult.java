@@ -5,6 +5,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import java.util.List;
@@ -87,8 +88,8 @@ public record LineResult(
             return switch (wait) {
                 case WaitsFor.Review review -> true;
                 case WaitsFor.Held(HoldReason hold) -> hold == HoldReason.APPROVAL || hold == HoldReason.WEBHOOK_GAP;
-                case WaitsFor.Simple simple -> simple == WaitsFor.Simple.TOP_UP;
-                case WaitsFor.Stopped stopped -> false;
+                case WaitsFor.Simple simple -> WaitsFor.isQueuedForFunds(simple);
+                case WaitsFor.Stopped(StopReason reason) -> reason == StopReason.SELLER_DISCONNECTED;
             };
         }
     }

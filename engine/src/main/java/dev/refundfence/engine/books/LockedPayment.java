@@ -201,6 +201,7 @@ public final class LockedPayment {
         row.setProvider(payment.providerRef().provider());
         row.setProviderAccount(payment.providerRef().account());
         row.setProviderPaymentId(payment.providerRef().providerPaymentId());
+        row.setSeller(payment.seller());
         row.setCurrency(payment.captured().currency());
         row.setCapturedMinor(payment.captured().minor());
     }
@@ -223,11 +224,14 @@ public final class LockedPayment {
                 outflow.save();
             }
             row.setDisputeOpen(false);
-            row.setIdCorrectedAt(DatabaseClock.read(sql));
-            // We may be fetching the old id's refunds from the provider right now. That answer must not allow a send.
-            PaymentReads.invalidateRunningReads(this);
+
             TransactionLocks.of(sql).held.remove(providerRef());
             TransactionLocks.of(sql).held.put(payment.providerRef(), this);
+        }
+        if (moves || !Objects.equals(payment.seller(), row.getSeller())) {
+            row.setIdCorrectedAt(DatabaseClock.read(sql));
+            // We may be fetching the old payment from the provider right now. That answer must not allow a send.
+            PaymentReads.invalidateRunningReads(this);
         }
         copyRegistrationToRow(row, payment);
         note(Change.REGISTRATION);

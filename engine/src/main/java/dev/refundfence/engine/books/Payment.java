@@ -13,8 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param paymentId the caller's own id of the payment; the same characters are allowed as in a refund's operation key
  * @param providerRef the payment's identity at its provider
  * @param captured the amount taken from the customer; more than zero, at most {@link Money#MAX_MINOR}
+ * @param seller the seller's account at the provider that holds the payment; null for the merchant's own payment
  */
-public record Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
+public record Payment(
+        Caller caller,
+        String paymentId,
+        ProviderRef providerRef,
+        Money captured,
+        @Nullable String seller) {
+
+    /** The merchant's own payment. */
+    public Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
+        this(caller, paymentId, providerRef, captured, null);
+    }
 
     /**
      * Identifies a payment at its provider.
@@ -35,6 +46,7 @@ public record Payment(Caller caller, String paymentId, ProviderRef providerRef, 
                 amount,
                 key,
                 knownRefundedMinor,
-                captured);
+                captured,
+                seller);
     }
 }

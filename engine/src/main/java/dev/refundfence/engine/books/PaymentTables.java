@@ -105,7 +105,8 @@ public final class PaymentTables {
                 new Caller(row.getCaller()),
                 row.getPaymentId(),
                 providerRef(row),
-                new Money(row.getCapturedMinor(), row.getCurrency()));
+                new Money(row.getCapturedMinor(), row.getCurrency()),
+                row.getSeller());
     }
 
     /** The row for a payment that is not stored yet, with a zero balance and without {@code created_at}. */

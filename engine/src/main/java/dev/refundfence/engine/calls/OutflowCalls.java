@@ -165,9 +165,7 @@ public final class OutflowCalls {
         Payment payment = claim.payment();
         SendRequest send = claim.send();
         if (ways.contains(LookupWay.PROVIDER_ID)) {
-            return payment == null
-                    ? gateway.find(id)
-                    : gateway.find(id, payment.providerRef().providerPaymentId());
+            return payment == null ? gateway.find(id) : gateway.find(id, payment.query(0, null, null));
         }
         if (ways.contains(LookupWay.LIST_BY_PAYMENT) && payment != null) {
             return RefundListSearch.listUntil(gateway, payment.query(0, null, null), id);

@@ -30,6 +30,11 @@ public final class Providers {
         return byName.get(name);
     }
 
+    /** Whether a payment at any of them can be on a seller's account. */
+    public boolean anySupportsSellers() {
+        return byName.values().stream().anyMatch(ProviderGateway::supportsSellers);
+    }
+
     /** The rate limit in requests a second: the operator's value, else the configured one. Null if there is neither. */
     public @Nullable Double requestsPerSecond(ProviderControl control) {
         ProviderGateway gateway = find(control.provider());

@@ -22,8 +22,11 @@ import java.util.Set;
 public final class CancelRule {
 
     /** The refusals after which a refund is sent again without a decision about it, when their cause has ended. */
-    private static final Set<ReviewReason> REFUSALS_THAT_PASS =
-            EnumSet.of(ReviewReason.PAYMENT_DISPUTED, ReviewReason.NOT_CAPTURED, ReviewReason.INSUFFICIENT_BALANCE);
+    private static final Set<ReviewReason> REFUSALS_THAT_PASS = EnumSet.of(
+            ReviewReason.PAYMENT_DISPUTED,
+            ReviewReason.NOT_CAPTURED,
+            ReviewReason.INSUFFICIENT_BALANCE,
+            ReviewReason.SELLER_BALANCE_LOW);
 
     private CancelRule() {}
 

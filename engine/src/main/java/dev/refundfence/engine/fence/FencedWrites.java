@@ -245,9 +245,11 @@ public final class FencedWrites {
                 row.setFailureCode(toStoredFailureCode(code));
                 yield claimed.endClaim(TransitionCause.FAILED, worker, code);
             }
-            case Decision.ManualReview(ReviewReason reason, Decision.Explanation why) -> {
+            case Decision.ManualReview(ReviewReason decided, Decision.Explanation why) -> {
+                boolean lacksFunds =
+                        decided == ReviewReason.INSUFFICIENT_BALANCE || decided == ReviewReason.SELLER_BALANCE_LOW;
+                ReviewReason reason = lacksFunds && isPaidBySeller(refund) ? ReviewReason.SELLER_BALANCE_LOW : decided;
                 row.setReviewReason(reason);
-                boolean lacksFunds = reason == ReviewReason.INSUFFICIENT_BALANCE;
                 Waits.set(
                         row,
                         new WaitsFor.Review(reason),
@@ -271,10 +273,18 @@ public final class FencedWrites {
         } else if (!(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Pending pending)) {
             Waits.setFromLatestStop(refund);
         } else if (pending.awaitsFunds()) {
-            Waits.set(refund.row, WaitsFor.Simple.TOP_UP, refund.history().lastSendClaimedAt());
+            Waits.set(
+                    refund.row,
+                    isPaidBySeller(refund) ? WaitsFor.Simple.SELLER_BALANCE_LOW : WaitsFor.Simple.TOP_UP,
+                    refund.history().lastSendClaimedAt());
         } else {
             Waits.setWaitingForProvider(refund.row);
         }
+    }
+
+    /** Whether a low balance is a seller's, which says nothing about the refunds of other sellers or of the merchant. */
+    private static boolean isPaidBySeller(LockedRefund refund) {
+        return refund.payment.row().getSeller() != null;
     }
 
     private boolean complete(ClaimedRefund claimed, String providerRefundId, ProviderContract contract) {

@@ -53,16 +53,16 @@ public final class Holds {
     /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         return row.getApprovalRequired()
-                && !approvalDigest(row, payment.getProviderPaymentId()).equals(row.getApprovedDigest())
+                && !approvalDigest(row, payment).equals(row.getApprovedDigest())
                 && !sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
-                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment.getProviderPaymentId())),
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment)),
                         PaymentTables.IS_APPROVED_SEND);
     }
 
     /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */
-    public static String approvalDigest(RefundJobsRecord row, String providerPaymentId) {
+    public static String approvalDigest(RefundJobsRecord row, PaymentsRecord payment) {
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
                 "\0",
@@ -71,7 +71,8 @@ public final class Holds {
                 row.getPaymentId(),
                 row.getProvider(),
                 row.getProviderAccount(),
-                providerPaymentId,
+                // Without a seller, the digest is that of the approvals which were given before there were sellers.
+                payment.getProviderPaymentId() + (payment.getSeller() == null ? "" : "\0seller " + payment.getSeller()),
                 row.getAmountMinor().toString(),
                 row.getCurrency()));
     }
@@ -94,7 +95,8 @@ public final class Holds {
     /** Stores a request to approve the send of this refund, for an operator to accept or reject, unless the same one is already waiting. */
     public static void requestSendApproval(LockedPayment payment, RefundJobsRecord refund) {
         String providerPaymentId = payment.row().getProviderPaymentId();
-        String digest = approvalDigest(refund, providerPaymentId);
+        String seller = payment.row().getSeller();
+        String digest = approvalDigest(refund, payment.row());
         if (payment.sql.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId()),
@@ -113,7 +115,7 @@ public final class Holds {
         row.setResolution(Resolution.SEND);
         row.setEffect("send " + Jobs.amount(refund));
         row.setEvidence("payment " + providerPaymentId + " at " + refund.getProvider() + ", account "
-                + refund.getProviderAccount());
+                + refund.getProviderAccount() + (seller == null ? "" : ", seller " + seller));
         row.setReason(Objects.requireNonNullElse(refund.getReason(), ""));
         row.setProposedBy(Objects.requireNonNullElse(refund.getRequestedBy(), "caller " + refund.getCaller()));
         row.setProposedAt(refund.getCreatedAt());

@@ -8,6 +8,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.SendRequest;
@@ -73,12 +74,12 @@ public final class Jobs {
         return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), ValidRefundRequest.Extras.NONE);
     }
 
-    public static SendRequest sendRequest(RefundJobsRecord row, String providerPaymentId) {
+    public static SendRequest sendRequest(RefundJobsRecord row, PaymentsRecord payment) {
         return new SendRequest(
                 key(row),
                 row.getProvider(),
                 new ProviderKey(row.getProviderKey()),
-                providerPaymentId,
+                payment.getProviderPaymentId(),
                 amount(row),
                 row.getProviderRefundId(),
                 row.getSentRequest(),
@@ -86,7 +87,8 @@ public final class Jobs {
                 new SendRequest.CallerFields(
                         row.getPaymentId(),
                         row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
-                        metadata(row.getOperationKey(), row.getMetadata())));
+                        metadata(row.getOperationKey(), row.getMetadata())),
+                payment.getSeller());
     }
 
     public static Map<String, String> metadata(String operationKey, @Nullable String json) {

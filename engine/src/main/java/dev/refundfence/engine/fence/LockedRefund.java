@@ -221,7 +221,7 @@ public final class LockedRefund {
     }
 
     public SendRequest sendRequest() {
-        return Jobs.sendRequest(row, payment.row().getProviderPaymentId());
+        return Jobs.sendRequest(row, payment.row());
     }
 
     /** The workflow will see this transaction's changes itself, so the dispatcher need not wake it for them. */

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
@@ -13,6 +14,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -22,8 +24,8 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The refunds that wait because the merchant's balance at their provider is too low. If the provider has refused such a refund, it is in
- * review as {@code insufficient_balance}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
+ * The refunds that wait because the merchant's balance at their provider, or their seller's, is too low. If the provider has refused such
+ * a refund, it is in review as {@code insufficient_balance} or {@code seller_balance_low}. If the provider has queued it, it is polled as usual, because the provider pays it by itself
  * after a top-up.
  *
  * <p>An operator reports a top-up with one write to the provider's controls, however many refunds wait. A periodic task then releases them
@@ -32,8 +34,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LowBalances {
 
-    private static final List<WaitsFor> LOW_BALANCE_WAITS =
+    private static final List<WaitsFor> MERCHANT_WAITS =
             List.of(WaitsFor.Simple.TOP_UP, new WaitsFor.Review(ReviewReason.INSUFFICIENT_BALANCE));
+    private static final List<WaitsFor> SELLER_WAITS =
+            List.of(WaitsFor.Simple.SELLER_BALANCE_LOW, new WaitsFor.Review(ReviewReason.SELLER_BALANCE_LOW));
+    private static final List<WaitsFor> LOW_BALANCE_WAITS =
+            Stream.concat(MERCHANT_WAITS.stream(), SELLER_WAITS.stream()).toList();
 
     // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
     // refund or record that it was paid in another way.
@@ -71,17 +77,26 @@ public final class LowBalances {
     }
 
     /**
-     * What waits for a top-up at one provider in one currency.
+     * What waits for a top-up of one balance in one currency.
      *
      * @param missingMinor the sum of the waiting refunds, in minor units. It ignores what is left of the balance, so a smaller top-up may
      *     be enough
      * @param since when the oldest of them was sent, in UTC
+     * @param ofSeller whether the balance is a seller's, and not the merchant's own
+     * @param seller that seller; null for the merchant, and if the payments name none, as Stripe's destination charges do
      */
-    public record LowBalance(String provider, String currency, int refunds, long missingMinor, Instant since) {}
+    public record LowBalance(
+            String provider,
+            String currency,
+            int refunds,
+            long missingMinor,
+            Instant since,
+            boolean ofSeller,
+            @Nullable String seller) {}
 
-    /** The exact sums by provider and currency; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
+    /** The exact sums by provider, currency and seller; empty if no refund waits. Reads every refund that waits for a top-up, and no other. */
     public List<LowBalance> list() {
-        return transactions.read(sql -> sumByProviderAndCurrency(
+        return transactions.read(sql -> sumByBalance(
                 sql,
                 WaitingRefunds.longestWaitingIds(
                         sql, LowBalances::waitsForTopUp, DSL.noCondition(), Integer.MAX_VALUE)));
@@ -91,25 +106,40 @@ public final class LowBalances {
      * As {@link #list}, but cheap, for a metric: counts at most {@link WaitingRefunds#MAX_PER_GROUP} refunds per provider and kind of wait.
      */
     public static List<LowBalance> listCapped(DSLContext sql) {
-        return sumByProviderAndCurrency(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
+        return sumByBalance(sql, WaitingRefunds.longestWaitingIds(sql, LowBalances::waitsForTopUp));
     }
 
-    private static List<LowBalance> sumByProviderAndCurrency(DSLContext sql, Select<Record1<Long>> refunds) {
+    private static List<LowBalance> sumByBalance(DSLContext sql, Select<Record1<Long>> refunds) {
+        Field<Boolean> ofSeller =
+                DSL.field(REFUND_JOBS.WAITS_FOR.in(SELLER_WAITS)).as("of_seller");
         return sql.select(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.CURRENCY,
                         DSL.count(),
                         DSL.sum(REFUND_JOBS.AMOUNT_MINOR),
-                        DSL.min(REFUND_JOBS.WAITING_SINCE))
-                .from(WaitingRefunds.joinRefunds(refunds))
+                        DSL.min(REFUND_JOBS.WAITING_SINCE),
+                        ofSeller,
+                        PAYMENTS.SELLER)
+                .from(WaitingRefunds.joinRefunds(refunds)
+                        .straightJoin(PAYMENTS)
+                        .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
                 .where(REFUND_JOBS.WAITS_FOR.in(LOW_BALANCE_WAITS))
-                .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
-                .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY)
+                .groupBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY, ofSeller, PAYMENTS.SELLER)
+                .orderBy(REFUND_JOBS.PROVIDER, REFUND_JOBS.CURRENCY, ofSeller, PAYMENTS.SELLER)
                 .fetch(row -> new LowBalance(
-                        row.value1(), row.value2(), row.value3(), row.value4().longValue(), row.value5()));
+                        row.value1(),
+                        row.value2(),
+                        row.value3(),
+                        row.value4().longValue(),
+                        row.value5(),
+                        row.value6(),
+                        row.value7()));
     }
 
-    /** A provider that lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null if none. */
+    /**
+     * A provider at which the merchant lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null
+     * if none. A seller's balance does not count.
+     */
     public static @Nullable String providerLackingBalance(DSLContext sql, long batchId, Instant since) {
         return sql.select(REFUND_JOBS.PROVIDER)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
@@ -118,7 +148,7 @@ public final class LowBalances {
                 .where(
                         REFUND_JOBS.BATCH_ID.eq(batchId),
                         REFUND_JOBS.BATCH_STATUS.in(
-                                LOW_BALANCE_WAITS.stream().map(WaitsFor::word).toList()))
+                                MERCHANT_WAITS.stream().map(WaitsFor::word).toList()))
                 .and(REFUND_JOBS.WAITING_SINCE.gt(since))
                 .and(PROVIDER_CONTROLS
                         .TOPPED_UP_AT

@@ -24,10 +24,10 @@ public final class Waits {
 
     /**
      * Records why our checks stopped the refund's latest provider call; if they did not, the refund waits only for its provider. Leaves a
-     * wait for a top-up of our balance at the provider as it is.
+     * wait for a top-up of a balance at the provider as it is.
      */
     static void setFromLatestStop(LockedRefund refund) {
-        if (!WaitsFor.Simple.TOP_UP.equals(refund.row.getWaitsFor())) {
+        if (!WaitsFor.isQueuedForFunds(refund.row.getWaitsFor())) {
             Wait wait = refund.facts().currentWait();
             if (wait == null) {
                 setWaitingForProvider(refund.row);

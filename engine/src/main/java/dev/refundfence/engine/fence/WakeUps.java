@@ -132,7 +132,7 @@ public final class WakeUps implements PaymentListener {
                 case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS, OTHER_REFUND_PENDING ->
                     isRegisteredAnew || changes.contains(Change.PAID_OUT);
                 case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(Change.CAPTURE);
-                case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED -> isRegisteredAnew;
+                case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> isRegisteredAnew;
                 // Also CAPTURED_LESS and CAPTURED_MORE: a caller that gave the payment in euros for cents has probably
                 // done so for the refund too.
                 default -> false;

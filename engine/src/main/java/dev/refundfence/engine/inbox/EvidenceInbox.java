@@ -39,6 +39,7 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,17 @@ public final class EvidenceInbox {
         return new RefundedTotals(transactions);
     }
 
+    /**
+     * Whether a seller's webhook is about a payment that is registered with that seller. Any other must be dropped. If its payment is
+     * registered later, the read before each send shows what the webhook has said.
+     */
+    public boolean isAboutRegisteredPayment(Origin origin, WebhookMessage.OfSeller webhook) {
+        return transactions.read(sql -> sql.fetchExists(
+                PAYMENTS,
+                isAnyPayment(origin.provider(), origin.account(), webhook.providerPaymentIds()),
+                PAYMENTS.SELLER.eq(webhook.seller())));
+    }
+
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */
     public InboxAnswer store(Origin origin, ProviderEvent event) {
         return store(origin, dedupKey(origin, event.id()), event);
@@ -99,7 +111,7 @@ public final class EvidenceInbox {
     // since.
     private void applyRepeatedReport(Origin origin, ProviderEvent.RefundRef about, ReportedRefund reported) {
         transactions.write(sql -> {
-            LockedRefund refund = lockMatchingRefund(sql, origin, about);
+            LockedRefund refund = lockMatchingRefund(sql, origin, about, reported);
             return EvidenceApplier.applyReport(sql, refund, reported, origin, reported.outcome());
         });
     }
@@ -224,9 +236,7 @@ public final class EvidenceInbox {
     public void wakeRefundsAwaitingCapture(Origin origin, List<String> providerPaymentIds) {
         boolean hasOpenRefund = transactions.read(sql -> sql.fetchExists(
                 PAYMENTS,
-                PAYMENTS.PROVIDER.eq(origin.provider()),
-                PAYMENTS.PROVIDER_ACCOUNT.eq(origin.account()),
-                PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds),
+                isAnyPayment(origin.provider(), origin.account(), providerPaymentIds),
                 PAYMENTS.RESERVED_MINOR.gt(0L)));
         if (hasOpenRefund) {
             transactions.write(sql -> {
@@ -292,7 +302,7 @@ public final class EvidenceInbox {
     }
 
     private static InboxAnswer appendAndApply(DSLContext sql, Origin origin, String dedupKey, ProviderEvent event) {
-        LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef());
+        LockedRefund refund = lockMatchingRefund(sql, origin, event.refundRef(), event.refund());
         ReportedRefund reported = event.refund();
         ReportedRefund reportToApply =
                 reported == null && refund == null ? lookUpTriggerIfPaidOut(sql, origin, event.refundRef()) : reported;
@@ -371,13 +381,36 @@ public final class EvidenceInbox {
     }
 
     /** Finds and locks our refund by the report's idempotency key, or else by the provider's refund id; null if neither finds one. */
-    static @Nullable LockedRefund lockMatchingRefund(DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {
+    static @Nullable LockedRefund lockMatchingRefund(
+            DSLContext sql, Origin origin, ProviderEvent.RefundRef about, @Nullable ReportedRefund reported) {
         String key = about.providerKey();
         String id = about.providerRefundId();
         LockedRefund byKey =
                 key == null ? null : LockedRefund.lockByProviderKey(sql, origin.provider(), origin.account(), key);
+        if (byKey != null && reported != null && isOfAnotherSeller(byKey, reported)) {
+            byKey = null;
+        }
         Long jobId = byKey != null || id == null ? null : findJobIdByProviderRefundId(sql, origin, id);
         return jobId == null ? byKey : LockedRefund.lock(sql, jobId);
+    }
+
+    /** A seller can write any key into the metadata of its own refunds, so a key proves nothing outside that seller's account. */
+    private static boolean isOfAnotherSeller(LockedRefund ours, ReportedRefund reported) {
+        List<String> ids = reported.providerPaymentIds();
+        Payment.ProviderRef at = ours.payment.providerRef();
+        return !ids.isEmpty()
+                && !ids.contains(at.providerPaymentId())
+                && ours.sql.fetchExists(
+                        PAYMENTS,
+                        isAnyPayment(at.provider(), at.account(), ids),
+                        PAYMENTS.SELLER.isDistinctFrom(ours.payment.row().getSeller()));
+    }
+
+    private static Condition isAnyPayment(String provider, String account, List<String> providerPaymentIds) {
+        return DSL.and(
+                PAYMENTS.PROVIDER.eq(provider),
+                PAYMENTS.PROVIDER_ACCOUNT.eq(account),
+                PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds));
     }
 
     private static @Nullable Long findJobIdByProviderRefundId(DSLContext sql, Origin origin, String providerRefundId) {

@@ -1,6 +1,8 @@
 package dev.refundfence.engine.inbox;
 
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -33,7 +35,10 @@ public final class OrphanMatcher {
     private static final Field<Long> MATCHING_JOB_ID = DSL.when(
                     PROVIDER_OBSERVATIONS.PROVIDER_KEY.isNull(),
                     jobIdWhere(REFUND_JOBS.PROVIDER_REFUND_ID.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))
-            .otherwise(jobIdWhere(REFUND_JOBS.PROVIDER_KEY.eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)));
+            .otherwise(jobIdWhere(REFUND_JOBS
+                    .PROVIDER_KEY
+                    .eq(PROVIDER_OBSERVATIONS.PROVIDER_KEY)
+                    .andNot(isOfAnotherSeller())));
 
     private static final Condition IS_NEW_MATCH = MATCHING_JOB_ID
             .isNotNull()
@@ -75,6 +80,22 @@ public final class OrphanMatcher {
                 PROVIDER_OBSERVATIONS.forceIndex("ix_provider_observations_job"),
                 PROVIDER_OBSERVATIONS.JOB_ID.isNull(),
                 List.of(PROVIDER_OBSERVATIONS.ID.desc()));
+    }
+
+    /** Whether the orphan's payment has another seller than the refund's. A seller can copy any key into its own refunds. */
+    private static Condition isOfAnotherSeller() {
+        var theirs = PAYMENTS.as("theirs");
+        return DSL.exists(DSL.selectOne()
+                .from(OUTFLOWS)
+                .join(theirs)
+                .on(theirs.CALLER.eq(OUTFLOWS.CALLER), theirs.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                .crossJoin(PAYMENTS)
+                .where(
+                        OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID),
+                        OUTFLOWS.PROVIDER.eq(PROVIDER_OBSERVATIONS.PROVIDER))
+                .and(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER))
+                .and(PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                .and(PAYMENTS.SELLER.isDistinctFrom(theirs.SELLER)));
     }
 
     private static Field<Long> jobIdWhere(Condition same) {

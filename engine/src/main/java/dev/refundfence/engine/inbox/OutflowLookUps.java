@@ -116,9 +116,7 @@ public final class OutflowLookUps {
             }
             LockedPayment owner = locked.payment();
             Payment payment = owner == null ? null : PaymentTables.toPayment(owner.row());
-            SendRequest send = job == null || owner == null
-                    ? null
-                    : Jobs.sendRequest(job, owner.row().getProviderPaymentId());
+            SendRequest send = job == null || owner == null ? null : Jobs.sendRequest(job, owner.row());
             var origin =
                     Origin.ofLookUp(row.getProvider(), row.getProviderAccount(), contract, Origin.Grade.LATEST_PROOF);
             return TransactionResult.commit(
@@ -148,7 +146,7 @@ public final class OutflowLookUps {
         ProviderContract contract = claim.contract();
         ReportedRefund reported = Objects.requireNonNull(shown.refund());
         transactions.write(sql -> {
-            LockedRefund refund = EvidenceInbox.lockMatchingRefund(sql, claim.origin(), shown.refundRef());
+            LockedRefund refund = EvidenceInbox.lockMatchingRefund(sql, claim.origin(), shown.refundRef(), reported);
             if (refund != null) {
                 OrphanMatcher.matchByProviderRefundId(refund, reported.providerRefundId());
             }

@@ -21,6 +21,7 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -143,6 +144,11 @@ public final class PaymentIntake {
     }
 
     private static void requireSameExceptAmount(Payment stored, Payment payment) {
+        if (isSameIdAndCurrency(stored, payment) && !hasSameSeller(stored, payment)) {
+            throw conflict("seller: the payment is registered "
+                    + (stored.seller() == null ? "without one" : "with " + stored.seller())
+                    + "; give it as it is registered, or send a correction");
+        }
         if (!isSameExceptAmount(stored, payment)) {
             throw conflict("payment_id stands for another payment: " + describe(stored)
                     + "; if that was a mistake, send a correction");
@@ -150,6 +156,14 @@ public final class PaymentIntake {
     }
 
     private static boolean isSameExceptAmount(Payment one, Payment other) {
+        return isSameIdAndCurrency(one, other) && hasSameSeller(one, other);
+    }
+
+    private static boolean hasSameSeller(Payment one, Payment other) {
+        return Objects.equals(one.seller(), other.seller());
+    }
+
+    private static boolean isSameIdAndCurrency(Payment one, Payment other) {
         return one.providerRef().equals(other.providerRef())
                 && one.captured().currency().equals(other.captured().currency());
     }
@@ -186,7 +200,12 @@ public final class PaymentIntake {
             return locked.snapshot();
         }
         boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
-        if (!onlyAmountChanges) {
+        // An idempotency key holds only within one seller's account.
+        if (!hasSameSeller(wrong, right) && locked.allBooks().refunds().stream().anyMatch(PaymentBooks.Refund::sent)) {
+            throw conflict(
+                    "seller: a refund of this payment was sent, so its seller stays; register the right payment under another payment_id");
+        }
+        if (!isSameIdAndCurrency(wrong, right)) {
             requireNothingPaid(locked.allBooks());
             requireCorrectionLosesNoRecord(locked.allBooks(), wrong, right);
             requireNoOpenRefundByProviderId(locked);
@@ -201,7 +220,7 @@ public final class PaymentIntake {
                     "captured_minor must cover what has left the payment or is being sent; it is " + missing
                             + " too low");
         }
-        if (!wrong.providerRef().equals(right.providerRef())) {
+        if (!wrong.providerRef().equals(right.providerRef()) || !hasSameSeller(wrong, right)) {
             lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LockedRefund::unmarkNoSendLost);
         }
 
@@ -300,7 +319,8 @@ public final class PaymentIntake {
 
     private static String describe(Payment payment) {
         return payment.captured() + ", taken with " + payment.providerRef().provider() + " as "
-                + payment.providerRef().providerPaymentId();
+                + payment.providerRef().providerPaymentId()
+                + (payment.seller() == null ? "" : " of seller " + payment.seller());
     }
 
     private static RefusedException conflict(String message) {

@@ -116,10 +116,27 @@ public final class RefundIntake {
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
     public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
-        AcceptAnswer stored = transactions.read(sql -> replayIfStored(sql, request));
-        // A key conflict is not reported: the stored refund may be the same request, with the payment under another id.
-        return logAnswerAndRecordRefusal(
-                request, operator, stored == null || stored instanceof Conflict ? refusal : stored);
+        AcceptAnswer answer = transactions.read(sql -> {
+            AcceptAnswer stored = replayIfStored(sql, request);
+            // A key conflict is not reported: the stored refund may be the same request, with the payment under another
+            // id.
+            if (stored == null || stored instanceof Conflict) {
+                return refusal;
+            }
+            return namesAnotherSeller(sql, request) ? new Conflict(request.hash(), request.hash()) : stored;
+        });
+        return logAnswerAndRecordRefusal(request, operator, answer);
+    }
+
+    /** False after a correction of the payment, because the key's first request may have named the seller as it was before. */
+    private static boolean namesAnotherSeller(DSLContext sql, ValidRefundRequest request) {
+        String named = request.payment() == null
+                ? null
+                : request.payment().providerRef().seller();
+        PaymentsRecord payment = named == null
+                ? null
+                : PaymentTables.find(sql, request.key().caller().value(), request.paymentId());
+        return payment != null && payment.getIdCorrectedAt() == null && !Objects.equals(named, payment.getSeller());
     }
 
     public boolean exists(RefundKey key) {
@@ -227,6 +244,7 @@ public final class RefundIntake {
     public record BatchRequest(
             ValidRefundRequest request,
             Payment.ProviderRef providerRef,
+            @Nullable String seller,
             long newestRefundIdAtCheck,
             @Nullable Instant firstAskedAt,
             @Nullable Long confirmedOutsideMinor) {}
@@ -451,7 +469,10 @@ public final class RefundIntake {
             return refuseWithoutStoring(sql, request, invalid);
         }
         LockedPayment payment = Objects.requireNonNull(locked);
-        if (batch != null && !payment.providerRef().equals(batch.line().providerRef())) {
+        if (batch != null
+                && !(payment.providerRef().equals(batch.line().providerRef())
+                        && Objects.equals(
+                                payment.row().getSeller(), batch.line().seller()))) {
             String message =
                     "payment_id: its registration was corrected after the batch's check; upload the line again";
             return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
@@ -512,7 +533,7 @@ public final class RefundIntake {
         boolean awaitsApproval =
                 needsApproval && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
-            setBatchColumns(row, batch, needsApproval);
+            setBatchColumns(row, payment.row(), batch, needsApproval);
         }
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
@@ -572,7 +593,8 @@ public final class RefundIntake {
                         + "; " + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
-    private static void setBatchColumns(RefundJobsRecord row, BatchContext batch, boolean needsApproval) {
+    private static void setBatchColumns(
+            RefundJobsRecord row, PaymentsRecord payment, BatchContext batch, boolean needsApproval) {
         row.setBatchId(batch.terms().id());
         row.setUploadedAt(batch.terms().uploadedAt());
         row.setFirstAskedAt(batch.line().firstAskedAt());
@@ -581,8 +603,7 @@ public final class RefundIntake {
         row.setLane(Lane.BULK);
         row.setApprovalRequired(needsApproval);
         if (batch.terms().isApproved()) {
-            row.setApprovedDigest(
-                    Holds.approvalDigest(row, batch.line().providerRef().providerPaymentId()));
+            row.setApprovedDigest(Holds.approvalDigest(row, payment));
             row.setNewestChecked(batch.line().newestRefundIdAtCheck());
         }
     }

@@ -23,6 +23,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
@@ -39,8 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for a missing amount, for the
- * canonical form of its payment id, and to verify refunds that the caller declares as already made by another system ("earlier refunds").
+ * Validates and registers callers' payments, for HTTP and Temporal alike. The provider is asked only for a missing amount, for the canonical
+ * form of its payment id, to verify a seller, and to verify refunds that the caller declares as already made by another system ("earlier
+ * refunds").
  * No lock or database connection is held meanwhile.
  *
  * <p>Every method is idempotent, also after a {@link CommitUnknownException}. A repeat succeeds even if the configured account has changed.
@@ -104,7 +106,11 @@ public final class Registrations {
             intake.publishCountIfAnyTransfer(request.earlierRefunds());
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
-        Payment payment = withStoredId(payments, request, stored, matchByProviderId, findIfNeeded(request));
+        FoundPayment found = findIfNeeded(request);
+        Payment payment = withStoredId(payments, request, stored, matchByProviderId, found);
+        if (stored == null && found == null && request.earlierRefunds().isEmpty()) {
+            requireSellerOwns(payment);
+        }
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
@@ -114,6 +120,33 @@ public final class Registrations {
         return request.earlierRefunds().isEmpty()
                 ? intake.register(payment)
                 : registerWithEarlierRefunds(payment, request.earlierRefunds(), requestKey);
+    }
+
+    /**
+     * Refuses a payment that the provider does not show in its seller's account. If the provider is busy or does not answer, the payment
+     * passes, so that an outage stops no registration. The read before each send then stops a wrong seller's refund.
+     */
+    private void requireSellerOwns(Payment payment) {
+        String seller = payment.seller();
+        if (seller == null) {
+            return;
+        }
+        PaymentIntake.requireProviderIdNotTaken(payments, payment);
+        Payment.ProviderRef at = payment.providerRef();
+        try {
+            withinReadQuota(at.provider(), 1, () -> {
+                try {
+                    return Optional.ofNullable(
+                            providers.get(at.provider()).findPayment(at.providerPaymentId(), seller));
+                } catch (PaymentReadException missing) {
+                    throw refusalForFailedRead(at.provider(), seller, missing.notSent());
+                }
+            });
+        } catch (RefusedException refused) {
+            if (refused.toAnswer().code() != RefusalCode.PROVIDER_UNAVAILABLE) {
+                throw refused;
+            }
+        }
     }
 
     /**
@@ -138,7 +171,8 @@ public final class Registrations {
                 request.caller(),
                 stored == null ? newId : stored.payment().paymentId(),
                 resolved.providerRef(),
-                resolved.captured());
+                resolved.captured(),
+                resolved.seller());
     }
 
     @Nullable
@@ -166,6 +200,7 @@ public final class Registrations {
         String account =
                 Objects.requireNonNullElse(ref.account(), stored.providerRef().account());
         return new Payment.ProviderRef(ref.provider(), account, ref.providerPaymentId()).equals(stored.providerRef())
+                && Objects.equals(ref.seller(), stored.seller())
                 && (request.captured() == null || isAtLeast(stored.captured(), request.captured()))
                 && intake.areEarlierRefundsStored(stored, request.earlierRefunds());
     }
@@ -240,7 +275,7 @@ public final class Registrations {
                     ? request.paymentId()
                     : shown.providerRef().providerPaymentId();
             Payment payment = known == null
-                    ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured())
+                    ? new Payment(request.caller(), newId, shown.providerRef(), shown.captured(), shown.seller())
                     : withHigherCapture(known, shown.captured());
             PaymentIntake.requireNoConflict(payments, payment);
             PaymentReader.Fetched fetched = fetchOrRefuse(payment, List.of());
@@ -269,7 +304,7 @@ public final class Registrations {
     /** A copy with the {@code captured} amount if that is higher. A lower amount or another currency is left for the caller to correct. */
     private static Payment withHigherCapture(Payment known, Money captured) {
         return isAtLeast(captured, known.captured())
-                ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured)
+                ? new Payment(known.caller(), known.paymentId(), known.providerRef(), captured, known.seller())
                 : known;
     }
 
@@ -282,7 +317,7 @@ public final class Registrations {
                 contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_PER_PAYMENT_READ,
                 () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
         if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
-            throw refusalForFailedRead(providerName, missing.notSent());
+            throw refusalForFailedRead(providerName, payment.seller(), missing.notSent());
         }
         return fetched;
     }
@@ -298,9 +333,16 @@ public final class Registrations {
     /** Replaces a registration that was wrong: see {@link PaymentIntake#correct}. The request's {@code earlierRefunds} are ignored. */
     public RegisterAnswer correct(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> {
-            Payment corrected = resolvePayment(request);
+            FoundPayment found = findIfNeeded(request);
+            Payment corrected = resolvePayment(request, found);
             PaymentIntake.requireProviderIdNotTaken(payments, corrected);
             requireAmountCaptured(request, corrected);
+            boolean keepsSeller = payments.find(corrected.providerRef())
+                    .filter(stored -> Objects.equals(stored.payment().seller(), corrected.seller()))
+                    .isPresent();
+            if (found == null && !keepsSeller) {
+                requireSellerOwns(corrected);
+            }
             return intake.correct(corrected);
         });
     }
@@ -328,8 +370,8 @@ public final class Registrations {
     FoundPayment findFurtherCapture(Payment stored) {
         Payment.ProviderRef at = stored.providerRef();
         return mayHaveFurtherCapture(stored)
-                ? findWithinReadQuota(
-                        new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId()))
+                ? findWithinReadQuota(new ValidPaymentRequest.ProviderRef(
+                        at.provider(), at.account(), at.providerPaymentId(), stored.seller()))
                 : null;
     }
 
@@ -391,7 +433,8 @@ public final class Registrations {
                 request.caller(),
                 request.paymentId(),
                 new Payment.ProviderRef(providerName, gateway.account(), id),
-                captured);
+                captured,
+                request.providerRef().seller());
     }
 
     private ProviderGateway requireGateway(ValidPaymentRequest.ProviderRef ref) {
@@ -407,7 +450,22 @@ public final class Registrations {
                     "provider_account: the only account at " + ref.provider() + " that is configured here is "
                             + gateway.account() + "; name that one, or leave the field out");
         }
+        if (ref.seller() != null) {
+            requireValidSeller(ref.provider(), gateway, ref.seller());
+        }
         return gateway;
+    }
+
+    private static void requireValidSeller(String providerName, ProviderGateway gateway, String seller) {
+        if (!gateway.supportsSellers()) {
+            throw new RefusedException(
+                    RefusalCode.BODY_INVALID, "seller: " + providerName + " has no sellers; leave the field out");
+        }
+        try {
+            gateway.requireSeller(seller);
+        } catch (IllegalArgumentException malformed) {
+            throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
+        }
     }
 
     private static void requireSupportedAmount(String providerName, ProviderGateway gateway, Money captured) {
@@ -434,14 +492,14 @@ public final class Registrations {
     FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref) {
         FoundPayment found;
         try {
-            found = requireGateway(ref).findPayment(ref.providerPaymentId());
+            found = requireGateway(ref).findPayment(ref.providerPaymentId(), ref.seller());
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         } catch (PaymentReadException missing) {
             if (missing.notSent().lockOut() != null) {
                 controls.recordLockOut(ref.provider(), missing.notSent().lockOut());
             }
-            throw refusalForFailedRead(ref.provider(), missing.notSent());
+            throw refusalForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
         if (found != null && found.captured().minor() == 0) {
             throw refusalOfUnpaidPayment();
@@ -495,10 +553,24 @@ public final class Registrations {
     }
 
     private static RefusedException refusalWhileBusy(String providerName) {
-        return refusalForFailedRead(providerName, new NotSent("its rate limit allows no request now"));
+        return refusalForFailedRead(providerName, null, new NotSent("its rate limit allows no request now"));
     }
 
-    private static RefusedException refusalForFailedRead(String providerName, NotSent why) {
+    private static RefusedException refusalForFailedRead(String providerName, @Nullable String seller, NotSent why) {
+        // Not "unavailable": one seller would then hold up a batch's check, and a mistyped one would be retried for
+        // ever.
+        if (why.reason() == StopReason.SELLER_DISCONNECTED) {
+            return new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "seller: " + seller + " is not connected at " + providerName
+                            + "; correct the seller, or repeat this when the seller has connected again");
+        }
+        if (seller != null && why.reason() == StopReason.PAYMENT_NOT_FOUND) {
+            return new RefusedException(
+                    RefusalCode.PAYMENT_UNKNOWN,
+                    "seller: " + seller + " has no payment of this provider_payment_id at " + providerName
+                            + "; name the seller on whose account it was made, and none for a payment on your own account");
+        }
         return SendRules.consequence(why.reason()).effect().isTemporary()
                 ? new RefusedException(
                         RefusalCode.PROVIDER_UNAVAILABLE,

@@ -19,6 +19,7 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
@@ -32,19 +33,23 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The operators' inbox: refunds in manual review, questions about a payment's money, decisions that await approval, operators' refunds that ended unpaid,
- * and refunds that bounced or wait for an approval, a dispute or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
+ * and refunds that bounced or wait for an approval, a dispute, a seller or funds. It has the {@link WaitingRefunds#MAX_PER_GROUP} oldest entries of each cause and
  * provider; later ones appear as these are dealt with. Thread-safe.
  */
 public record WorkList(Transactions transactions) {
     /** The {@link OpenReview#cause} of a refund that the provider has refused or queued because the merchant's balance there is too low. */
     public static final String LOW_BALANCE = ReviewReason.INSUFFICIENT_BALANCE.word();
+    /** The same for the balance of the payment's seller. */
+    public static final String SELLER_BALANCE_LOW = ReviewReason.SELLER_BALANCE_LOW.word();
 
     private static final Set<WaitsFor> LISTED_WAIT_REASONS = Set.of(
             WaitsFor.Simple.RETURNED,
             WaitsFor.Simple.UNPAID,
             new WaitsFor.Held(HoldReason.APPROVAL),
             new WaitsFor.Held(HoldReason.DISPUTED),
-            WaitsFor.Simple.TOP_UP);
+            WaitsFor.Simple.TOP_UP,
+            WaitsFor.Simple.SELLER_BALANCE_LOW,
+            new WaitsFor.Stopped(StopReason.SELLER_DISCONNECTED));
 
     private static final Field<Long> ID = DSL.field(DSL.name("id"), Long.class);
     private static final Field<Long> AMOUNT = DSL.field(DSL.name("amount_minor"), Long.class);

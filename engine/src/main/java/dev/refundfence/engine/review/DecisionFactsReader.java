@@ -151,7 +151,11 @@ final class DecisionFactsReader {
                 row.getId(),
                 row.getAttempt(),
                 Jobs.amount(row),
-                row.getCancelRequested(),
+                // A cancelled batch's runner closes its unsent refunds only a moment later.
+                row.getCancelRequested()
+                        || (history.facts().isBatchCancelled()
+                                && row.getFirstSentAt() == null
+                                && row.getReviewReason() != null),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),
                 toSendHistory(history),
@@ -175,7 +179,7 @@ final class DecisionFactsReader {
     private RefundUnderReview.Approval readApproval(RefundJobsRecord row) {
         boolean isAwaited = Waits.holdReason(row) == HoldReason.APPROVAL;
         return new RefundUnderReview.Approval(
-                Holds.approvalDigest(row, payment.getProviderPaymentId()),
+                Holds.approvalDigest(row, payment),
                 Holds.lacksApproval(sql, row, payment),
                 isAwaited,
                 isAwaited ? readNewestProposal(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED)) : null);

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.settlement;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_FILES;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -93,6 +94,11 @@ record AbsentRefunds(Transactions transactions, Content account) {
                         DSL.concat(DSL.inline(ParsedRefund.LOCAL_ID_PREFIX), REFUND_JOBS.PROVIDER_KEY)))
                 // Skip refunds that another system made and the caller only told us of: we cannot verify their dates.
                 .and(OUTFLOWS.SOURCE.ne(ReportSource.HISTORY))
+                // A seller's refunds are in that seller's reports, and not in the platform's.
+                .andNotExists(DSL.selectOne()
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                        .and(PAYMENTS.SELLER.isNotNull()))
                 .and(REFUND_JOBS.PROVIDER.eq(account.provider()))
                 .and(REFUND_JOBS.PROVIDER_ACCOUNT.eq(account.account()))
                 .andNotExists(DSL.selectOne()

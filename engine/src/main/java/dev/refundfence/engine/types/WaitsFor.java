@@ -5,6 +5,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** What a refund waits for: {@code refund_jobs.waits_for}, which is null if nothing is left to do. Immutable. */
 public sealed interface WaitsFor {
@@ -16,12 +17,19 @@ public sealed interface WaitsFor {
         return List.of(Simple.RETURNED, Simple.UNPAID);
     }
 
+    /** Whether the provider has queued the refund for lack of money, and will pay it unasked. */
+    static boolean isQueuedForFunds(@Nullable WaitsFor wait) {
+        return wait == Simple.TOP_UP || wait == Simple.SELLER_BALANCE_LOW;
+    }
+
     /** A wait that has no further reason. */
     enum Simple implements WaitsFor {
         /** The normal case of an open refund: it waits only for its provider. */
         PROVIDER,
         /** The provider has queued the refund until the balance is topped up. */
         TOP_UP,
+        /** The provider has queued the refund until the balance of the payment's seller covers it. */
+        SELLER_BALANCE_LOW,
         /** The money came back, and no operator has dealt with that yet. */
         RETURNED,
         /** An operator's refund has ended unpaid, and no operator has dealt with that yet. Unlike a caller, a person gets no event. */

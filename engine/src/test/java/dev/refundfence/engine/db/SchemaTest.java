@@ -226,6 +226,8 @@ class SchemaTest {
 
             old.asOwner("REPLACE INTO database_seal (id, sealed_at) VALUES (1, UTC_TIMESTAMP())");
             assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("is sealed");
+            old.asOwner("ALTER TABLE payments DROP COLUMN seller");
+            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN seller");
             old.asOwner("DROP TABLE database_seal");
             assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("stop all instances");
             old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");

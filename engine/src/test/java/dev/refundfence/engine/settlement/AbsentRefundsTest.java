@@ -22,9 +22,11 @@ class AbsentRefundsTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
-    @CsvSource({"re_, 1", ParsedRefund.LOCAL_ID_PREFIX + ", 0"})
-    void refund_without_an_id_at_its_provider_is_missing_from_no_file(String prefix, int missing) {
+    @CsvSource({"re_, NULL, 1", ParsedRefund.LOCAL_ID_PREFIX + ", NULL, 0", "re_, \"acct_club\", 0"})
+    void refund_of_a_seller_or_without_an_id_at_its_provider_is_missing_from_no_file(
+            String prefix, String seller, int missing) {
         Fence fence = store.sending();
+        store.rows.execute("UPDATE payments SET seller = " + seller);
         String id = prefix + store.rows.job(fence.jobId()).getProviderKey();
         store.conclude(fence, NextAction.SEND, new Succeeded(id));
 

@@ -38,7 +38,10 @@ final class BatchDesk {
                 Product.SHOP,
                 id,
                 new ValidPaymentRequest.ProviderRef(
-                        Product.PROVIDER, null, product.api.paymentIds(payment).getFirst()),
+                        Product.PROVIDER,
+                        null,
+                        product.api.paymentIds(payment).getFirst(),
+                        product.story.seller(payment)),
                 new Money(product.truth.stated[payment], currency));
         return new BatchLine.Parsed(
                 2,
@@ -74,7 +77,11 @@ final class BatchDesk {
     }
 
     Batch find(long id) {
-        return batches.find(id).orElseThrow();
+        Batch batch = batches.find(id).orElseThrow();
+        if (product.story.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
+            throw new IllegalStateException("one seller's balance has paused a batch");
+        }
+        return batch;
     }
 
     List<LineResult> lines(long id) {

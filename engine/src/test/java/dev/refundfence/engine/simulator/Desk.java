@@ -239,7 +239,7 @@ final class Desk {
     /** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
     List<Case> cases() {
         return inbox().stream()
-                .filter(item -> Stream.of(WaitsFor.Simple.values())
+                .filter(item -> WaitsFor.followUps().stream()
                                 .noneMatch(wait -> wait.word().equals(item.reason()))
                         && !item.reason().startsWith(WaitsFor.Held.PREFIX))
                 .toList();

@@ -63,7 +63,7 @@ final class InboxJudge {
 
     /** The provider's last answer about that refund is "paid", and the look-ups that could confirm the return's webhook got no answer. */
     private boolean mayHaveDismissedUncheckedReturn(int payment) {
-        return truth.wasSilent && truth.hasReturn && truth.hasDoubt(payment, Doubt.OPERATORS_ACT);
+        return truth.wasSilentAbout(payment) && truth.hasReturn && truth.hasDoubt(payment, Doubt.OPERATORS_ACT);
     }
 
     /** For example, PayPal's reply to our 30 gives a refunded total of 60, before its list has shown the other 30. */
@@ -90,7 +90,10 @@ final class InboxJudge {
         return switch (open.reason()) {
             case "lost_commits" -> doubt == Doubt.LOST_COMMITS;
             case "provider_unreachable" -> doubt == Doubt.SILENT_PROVIDER;
-            case "insufficient_balance" -> doubt == Doubt.ODD_ANSWER;
+            case "insufficient_balance" -> doubt == Doubt.ODD_ANSWER && !story.hasSellers();
+            case "seller_balance_low" -> doubt == Doubt.ODD_ANSWER && story.hasSellers();
+            case "seller_disconnected" ->
+                doubt == Doubt.SILENT_PROVIDER && truth.everDisconnectedSellers.contains(open.payment());
             case "transfer_unapproved" -> doubt == Doubt.OTHER_MONEY;
             case "captured_less", "captured_more" -> doubt == Doubt.FALSE_INPUT || doubt == Doubt.LOST_COMMITS;
             case "amount_mismatch", "refused_for_now", "refusal_unclear" -> doubt == Doubt.ODD_ANSWER || misleads;
@@ -127,7 +130,8 @@ final class InboxJudge {
             case "pending_too_long" -> request.sends > 0 && !isShownAsPaid(request);
             case "amount_mismatch" ->
                 truth.hasPayout(payment, own -> own.request == request && own.cents != request.cents);
-            case "insufficient_balance", "refused_for_now", "refusal_unclear" -> request.refusal != null;
+            case "insufficient_balance", "seller_balance_low", "refused_for_now", "refusal_unclear" ->
+                request.refusal != null;
             case "payment_disputed" ->
                 truth.mayLookDisputed(payment)
                         || truth.hasPayout(payment, payout -> payout.way == Way.DISPUTE && payout.mayCount());

@@ -292,7 +292,7 @@ final class MoneyJudge {
         long taken = knowledge.mostTaken(payment, plan);
         if (taken + request.cents <= truth.stated[payment]
                 && !violations.excuse(knowledge.excuse(payment, plan))
-                && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
+                && !violations.excuseIf(truth.isSilentAbout(payment), Excuse.SILENT_PROVIDER)) {
             violations.add(
                     "M7 a refund that fits is refused" + (truth.mayLookDisputed(payment) ? " during a dispute" : ""),
                     request.key + " after " + euros(taken));
@@ -311,7 +311,7 @@ final class MoneyJudge {
         if (!isUndecided
                 && knowledge.mostGone(payment) < truth.captured[payment]
                 && !violations.excuse(knowledge.excuse(payment, plan))
-                && !violations.excuseIf(truth.silent, Excuse.SILENT_PROVIDER)) {
+                && !violations.excuseIf(truth.isSilentAbout(payment), Excuse.SILENT_PROVIDER)) {
             violations.add("M13 a request for all is refused although money is left", request.key);
         }
     }
@@ -326,7 +326,15 @@ final class MoneyJudge {
                         .mapToLong(payout -> payout.cents)
                         .sum();
         long left = truth.captured[payment] - gone - request.cents;
-        if (left > 0 && !violations.excuse(knowledge.excuse(payment, plan))) {
+        Instant listed = truth.now.minus(story.contract().lookup().visibilityDelay());
+        long returnsNotListed = truth
+                .payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold && payout.madeAt.isAfter(listed))
+                .stream()
+                .mapToLong(payout -> payout.cents)
+                .sum();
+        if (left > 0
+                && !violations.excuse(knowledge.excuse(payment, plan))
+                && !violations.excuseIf(left <= returnsNotListed, Excuse.NOT_LISTED_YET)) {
             violations.add("M13 a request for all that is left leaves money behind", euros(left));
         }
     }

@@ -102,7 +102,15 @@ record Move(Kind kind, String how, int which) {
         // Single requests that depend on the balance
         ASK_FOR_ALL(50, 6, "unseen seen"),
         ASK_AS_SEEN(50, 6, "30 30 25 70"),
-        CLICK_AGAIN(100, 10, "");
+        CLICK_AGAIN(100, 10, ""),
+        // The present payment's seller
+        DISCONNECT(50, 4, ""),
+        RECONNECT(100, 8, ""),
+        EMPTY_BALANCE(50, 4, ""),
+        TOP_UP(100, 8, "");
+
+        /** These occur only in stories with sellers. */
+        static final Set<Kind> OF_SELLERS = EnumSet.range(DISCONNECT, TOP_UP);
 
         /** These occur only in the themes of batches. */
         static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CLICK_AGAIN);

@@ -49,6 +49,7 @@ final class Network implements AutoCloseable {
             URI uri = exchange.getRequestURI();
             String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             String query = Objects.requireNonNullElse(uri.getQuery(), "");
+            provider.accountHeader = exchange.getRequestHeaders().getFirst("Stripe-Account");
             Api.Response response = Api.SILENCE;
             try {
                 response = provider.api().answer(provider, exchange.getRequestMethod(), uri.getPath(), query, body);

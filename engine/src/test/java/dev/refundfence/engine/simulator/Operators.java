@@ -428,7 +428,7 @@ final class Operators {
             request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0));
         }
         if (command.verb() == Verb.SEND_AGAIN) {
-            request.metSilence = truth.silent;
+            request.metSilence = truth.isSilentAbout(request.payment());
         }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {
             booked.request = request;

@@ -50,6 +50,7 @@ final class Play implements Workers.Surroundings {
     private final Uploads uploads;
     private final Pauses pauses;
     private final BankDebit debit;
+    private final Sellers sellers;
     private final Failover failover;
     private final BatchFiles batches;
 
@@ -76,6 +77,7 @@ final class Play implements Workers.Surroundings {
         debit = new BankDebit(truth, story, provider, product);
         uploads = new Uploads(truth, story, desk);
         registrar = new Registrar(truth, story, provider, product, violations);
+        sellers = new Sellers(truth, story, registrar, product);
         shop = new Shop(truth, product, registrar, money, progress);
         changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
         operators = new Operators(truth, story, desk, shop, money, progress, workers);
@@ -189,6 +191,10 @@ final class Play implements Workers.Surroundings {
             case ASK_FOR_ALL -> shop.askForAll(move);
             case ASK_AS_SEEN -> shop.askAsSeen(move);
             case CLICK_AGAIN -> shop.clickAgain(move);
+            case DISCONNECT -> sellers.disconnect();
+            case RECONNECT -> sellers.reconnect(move);
+            case EMPTY_BALANCE -> sellers.emptyBalance();
+            case TOP_UP -> sellers.topUp(move);
         };
     }
 
@@ -245,6 +251,7 @@ final class Play implements Workers.Surroundings {
         shop.listen();
         debts.requireInInbox(workers.plan(), desk::inbox);
         truth.say("The faults stop.");
+        sellers.calmDown();
         registrar.catchUp();
         provider.calmDown();
         debit.end(true);

@@ -26,6 +26,7 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -248,6 +249,7 @@ class Product {
 
     final Stage stage;
     final Truth truth;
+    final Story story;
     final Api api;
     final Transactions transactions;
     final ProviderGateway gateway;
@@ -277,6 +279,7 @@ class Product {
     Product(Stage stage, Story story, Truth truth, Wire wire) {
         this.stage = stage;
         this.truth = truth;
+        this.story = story;
         api = story.brand().api;
         adapter = stage.adapter(story);
         ProviderContract contract = story.contract();
@@ -379,7 +382,11 @@ class Product {
         return new ValidPaymentRequest(
                 caller(asker),
                 given.payment() == null ? given.providersId() : paymentId(given.payment()),
-                new ValidPaymentRequest.ProviderRef(PROVIDER, null, given.providersId()),
+                new ValidPaymentRequest.ProviderRef(
+                        PROVIDER,
+                        null,
+                        given.providersId(),
+                        story.hasSellers() ? story.seller(api.paymentIn(given.providersId())) : null),
                 given.cents() == null ? null : money(inKronur, given.cents()),
                 given.history());
     }
@@ -520,6 +527,11 @@ class Product {
         switch (message) {
             case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
             case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);
+            case WebhookMessage.OfSeller ofSeller -> {
+                if (inbox.isAboutRegisteredPayment(source, ofSeller)) {
+                    store(ofSeller.message());
+                }
+            }
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
@@ -639,6 +651,15 @@ class Product {
         }
 
         new OrphanMatcher(transactions).matchNext(100);
+    }
+
+    /** An approver reports a top-up, and the sweep releases what has waited for one. */
+    void reportTopUp() {
+        tick();
+        new ProviderControls(transactions)
+                .reportTopUp(PROVIDER, new ProviderControl.AuditInfo(Desk.SECOND, "the seller has paid in"));
+        tick();
+        new LowBalances(transactions).releaseToppedUp(100);
     }
 
     /** From now on the replica gets no commit. */

@@ -155,6 +155,10 @@ final class ProgressJudge {
             truth.doubtAllPayments(Doubt.SILENT_PROVIDER);
             truth.requests.forEach(request -> request.metSilence = true);
         }
+        for (int payment : truth.disconnectedSellers) {
+            truth.doubt(payment, Doubt.SILENT_PROVIDER);
+            truth.requestsOf(payment).forEach(request -> request.metSilence = true);
+        }
         if (truth.debit == BankDebit.State.SETTLING && then.isAfter(Truth.START.plus(LONGEST_DEBIT))) {
             truth.doubt(0, Doubt.UNCOLLECTED);
         }
@@ -210,7 +214,7 @@ final class ProgressJudge {
         boolean mayBeReplacement =
                 truth.requestsOf(payment).stream().anyMatch(other -> other != request && other.isOnReplica);
         boolean waitsForGap = truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund || mayBeReplacement);
-        if (truth.silent || truth.workerIsStalled || waitsForGap) {
+        if (truth.isSilentAbout(payment) || truth.workerIsStalled || waitsForGap) {
             return true;
         }
         if (request.sends > 0) {
@@ -281,7 +285,7 @@ final class ProgressJudge {
         // The unchecked report is this webhook, so it excuses nothing.
         if (plan.lookUps().stream().noneMatch(lookUp -> isDueWithin(lookUp.dueAt(), AT_ONCE))
                 && !violations.excuseIf(open.dueAt() != null && !open.dueAt().isAfter(allowedAt), Excuse.JUST_LOOKED_UP)
-                && !violations.excuseIf(truth.wasSilent, Excuse.SILENT_PROVIDER)
+                && !violations.excuseIf(truth.wasSilentAbout(request.payment()), Excuse.SILENT_PROVIDER)
                 && !violations.excuseIf(excuse != Excuse.REPORT_UNCHECKED, excuse)) {
             violations.add("P4 a refund sleeps after the webhook of its end", request.key + " until " + open.dueAt());
         }
@@ -300,6 +304,9 @@ final class ProgressJudge {
                         && others.stream()
                                 .noneMatch(other ->
                                         other.wasUnanswered || (other.asker == Asker.OPERATOR && plan.isOpen(other)));
+            // No event says that a seller is back.
+            case "seller_disconnected" ->
+                !truth.everDisconnectedSellers.contains(request.payment()) || !isDueWithin(open.dueAt(), LONGEST_POLL);
             case "held_webhook_gap" -> !truth.hasGap;
             default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
         };

@@ -82,6 +82,8 @@ final class Provider {
 
     /** The request whose send the adapter is making. Most brands' requests do not name it. */
     volatile Request sending;
+    /** The seller for which the present request acts; null if it names none. */
+    volatile String accountHeader;
 
     private final Truth truth;
     private final Story story;
@@ -104,7 +106,7 @@ final class Provider {
     }
 
     Api api() {
-        return story.brand().api;
+        return story.hasSellers() ? StripeApi.CONNECT : story.brand().api;
     }
 
     // What the provider's API calls
@@ -227,7 +229,9 @@ final class Provider {
                         > 0) {
             return Refusal.DUPLICATE;
         }
-        return faults.contains("no_funds") ? Refusal.NO_FUNDS : faults.contains("declined") ? Refusal.DECLINED : null;
+        return faults.contains("no_funds") || truth.sellersWithoutFunds.contains(payment)
+                ? Refusal.NO_FUNDS
+                : faults.contains("declined") ? Refusal.DECLINED : null;
     }
 
     private Payout refund(Request request, String reference, long requested, Set<String> faults, Refusal refusal) {
@@ -258,6 +262,17 @@ final class Provider {
     boolean isSilent() {
         callIsLost |= truth.silent || contract.lookup().ways().isEmpty();
         return callIsLost;
+    }
+
+    boolean isDisconnected(int payment) {
+        return truth.disconnectedSellers.contains(payment);
+    }
+
+    /** Empty if there is no such refund. */
+    Optional<Integer> paymentOfRefund(String id) {
+        return truth.payouts(payout -> payout.id.equals(id)).stream()
+                .map(Payout::payment)
+                .findFirst();
     }
 
     Optional<Shown> refund(String id) {
@@ -378,7 +393,7 @@ final class Provider {
 
     boolean switchWebhooks(Move move) {
         boolean possible = switch (move.how()) {
-            case "thin" -> story.isArchetype() || story.isAt(STRIPE, MOLLIE);
+            case "thin" -> story.isArchetype() || (story.isAt(STRIPE, MOLLIE) && !story.hasSellers());
             case "totals" -> story.isAt(STRIPE);
             default -> !story.isAt(TAPPAY);
         };
@@ -597,7 +612,7 @@ final class Provider {
                 truth.now);
         if (webhookMode.equals("late") || (webhookMode.equals("lost") && isIrreplaceable(payout))) {
             late.add(webhook);
-        } else if (webhookMode.equals("lost")) {
+        } else if (webhookMode.equals("lost") || isDisconnected(payout.payment())) {
             truth.say("  Its webhook is lost.");
         } else {
             prompt.add(webhook);

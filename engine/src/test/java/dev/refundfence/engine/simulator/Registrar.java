@@ -43,6 +43,10 @@ final class Registrar {
     void register(int payment) {
         if (registered.add(payment)) {
             product.register(Asker.SHOP, asBelieved(payment));
+            if (story.hasSellers()) {
+                // The product keeps nothing of the read that verifies the seller.
+                provider.endCall();
+            }
         }
     }
 

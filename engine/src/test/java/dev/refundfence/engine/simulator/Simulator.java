@@ -17,6 +17,8 @@ final class Simulator implements AutoCloseable {
 
     /** The stories of this seed and all higher ones have batches. */
     static final long FIRST_BATCH_SEED = 1_000_000_000_000_000L;
+    /** The stories of this seed and all higher ones have sellers too. */
+    static final long FIRST_SELLER_SEED = 2 * FIRST_BATCH_SEED;
 
     private static final String ARCHETYPE = "archetype";
 
@@ -70,10 +72,14 @@ final class Simulator implements AutoCloseable {
         String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
         String drawn =
                 PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
-        Story story = new Story(System.getProperty("simulator.provider", drawn), List.of());
+        Story story = new Story(
+                seed >= FIRST_SELLER_SEED ? Story.WITH_SELLERS : System.getProperty("simulator.provider", drawn),
+                List.of());
         Theme.Family family = seed < 0
                 ? Theme.Family.WITH_PAST
-                : seed < FIRST_BATCH_SEED ? Theme.Family.PLAIN : Theme.Family.WITH_BATCHES;
+                : seed < FIRST_BATCH_SEED
+                        ? Theme.Family.PLAIN
+                        : seed < FIRST_SELLER_SEED ? Theme.Family.WITH_BATCHES : Theme.Family.WITH_SELLERS;
         Theme theme = Theme.any(story.provider(), family, random);
         // Most doubts are about equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;

@@ -104,6 +104,20 @@ class SimulatorTest {
     }
 
     @Test
+    void random_sellers_break_no_invariant() throws IOException {
+        assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_do_other_sellers() throws IOException {
+        long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
+        assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 3_000)))
+                .isEmpty();
+    }
+
+    @Test
     void a_short_ordinary_year_breaks_no_invariant() {
         playYears(100);
     }

@@ -20,6 +20,9 @@ record Story(String provider, List<Move> moves) {
     /** TapPay, where the merchant has declared that nobody else refunds. The story's people may do so all the same. */
     static final String ONLY_REFUNDER = "tappay_only_refunder";
 
+    /** Stripe, where each payment is a direct charge of a seller of its own. */
+    static final String WITH_SELLERS = "stripe_sellers";
+
     static Story parse(String text) {
         List<String> words = List.of(text.split(","));
         return new Story(
@@ -37,6 +40,15 @@ record Story(String provider, List<Move> moves) {
     /** Whether the provider only keeps a typical contract, and has none of a brand's own behaviour. */
     boolean isArchetype() {
         return !provider.startsWith(brand().word());
+    }
+
+    boolean hasSellers() {
+        return provider.equals(WITH_SELLERS);
+    }
+
+    /** Null if the payment is the shop's own. */
+    String seller(int payment) {
+        return hasSellers() ? StripeApi.seller(payment) : null;
     }
 
     boolean isAt(Brand... brands) {

@@ -13,13 +13,28 @@ import java.net.URLDecoder;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Stripe's API. The archetypes of contracts use it too. */
 final class StripeApi implements Api {
 
     private static final String WEBHOOK_SECRET = "whsec_" + "simulator".repeat(2);
+
+    /** Every payment is a direct charge, and exists only in its seller's account. */
+    static final StripeApi CONNECT = new StripeApi(true);
+
+    private final boolean hasSellers;
+
+    StripeApi(boolean hasSellers) {
+        this.hasSellers = hasSellers;
+    }
+
+    static String seller(int payment) {
+        return "acct_seller" + payment;
+    }
 
     @Override
     public Map<String, String> settings() {
@@ -38,6 +53,10 @@ final class StripeApi implements Api {
 
     @Override
     public Response answer(Provider provider, String method, String path, String query, String body) {
+        Response refusal = hasSellers ? refusalOfAccount(provider, path, query + body) : null;
+        if (refusal != null) {
+            return refusal;
+        }
         if (method.equals("POST")) {
             return send(provider, body);
         }
@@ -58,6 +77,23 @@ final class StripeApi implements Api {
                 : provider.refund(Api.lastPart(path))
                         .map(refund -> Response.ok(json(refund)))
                         .orElse(error(404, "resource_missing"));
+    }
+
+    /** Null if the request acts for the seller that has its object, and may. */
+    private Response refusalOfAccount(Provider provider, String path, String parameters) {
+        String named = provider.accountHeader;
+        if (IntStream.range(0, Truth.PAYMENTS)
+                .anyMatch(payment -> seller(payment).equals(named) && provider.isDisconnected(payment))) {
+            return error(403, "account_invalid");
+        }
+        Optional<Integer> payment = path.startsWith("/v1/refunds/")
+                ? provider.paymentOfRefund(Api.lastPart(path))
+                : Optional.of(paymentIn(path + parameters));
+        return payment.map(StripeApi::seller)
+                        .filter(owner -> !owner.equals(named))
+                        .isPresent()
+                ? error(404, "resource_missing")
+                : null;
     }
 
     private Response send(Provider provider, String form) {
@@ -145,8 +181,9 @@ final class StripeApi implements Api {
                 "currency":"eur","amount":%3$d,"amount_captured":%3$d,"amount_refunded":%4$d}}\
                 """.formatted(ids.getLast(), ids.getFirst(), Truth.CAPTURED, webhook.refundedCents());
         };
+        String account = hasSellers ? "\"account\":\"" + seller(payout.payment()) + "\"," : "";
         String body = "{\"id\":\"evt_%d\",\"created\":%d,%s}"
-                .formatted(webhook.number(), webhook.at().getEpochSecond(), content);
+                .formatted(webhook.number(), webhook.at().getEpochSecond(), account + content);
         return signed(body, forged);
     }
 

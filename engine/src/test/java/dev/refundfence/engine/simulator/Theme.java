@@ -66,13 +66,28 @@ enum Theme {
             "next_send? batch start_batch? replica_stops start_batch run_batch cancel_batch? ask? failover cancel_batch?",
             "ask wait correct_batch"),
     ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? replica_stops? ask_for_all", "return failover"),
-    SECOND_CLICK(2, "next_send? replica_stops? ask_as_seen dashboard? failover? click_again", "cancel failover");
+    SECOND_CLICK(2, "next_send? replica_stops? ask_as_seen dashboard? failover? click_again", "cancel failover"),
+
+    // Sellers. Their stories take the themes of batches too.
+    SELLER_LEAVES(
+            4, "next_send? ask disconnect dashboard? other_payment? ask wait reconnect?", "reconnect wait decide"),
+    SELLER_LEAVES_BATCH(
+            4,
+            "ask? other_payment? batch start_batch? disconnect start_batch run_batch wait? reconnect?",
+            "reconnect correct_batch cancel_batch"),
+    SELLER_LEAVES_IN_CALL(
+            3, "next_send stall:in_call batch start_batch run_batch disconnect wake wait", "reconnect cancel_batch"),
+    SELLER_HAS_NO_MONEY(
+            4,
+            "empty_balance next_send? ask? other_payment? batch start_batch run_batch top_up?",
+            "top_up cancel cancel_batch decide");
 
     /** Each has seeds of its own, so that a new theme changes no story of the other families. */
     enum Family {
         PLAIN,
         WITH_PAST,
-        WITH_BATCHES
+        WITH_BATCHES,
+        WITH_SELLERS
     }
 
     private static final int MOST_TRIES = 80;
@@ -93,7 +108,7 @@ enum Theme {
     /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
     static Theme any(String provider, Family family, Random random) {
         List<Theme> themes = Stream.of(values())
-                .filter(theme -> theme.family() == family && theme.isPossibleAt(provider))
+                .filter(theme -> theme.isIn(family) && theme.isPossibleAt(provider))
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
         Theme drawn = themes.get(random.nextInt(themes.size()));
@@ -110,7 +125,14 @@ enum Theme {
         };
     }
 
+    private boolean isIn(Family family) {
+        return family() == family || (family == Family.WITH_SELLERS && family() == Family.WITH_BATCHES);
+    }
+
     private Family family() {
+        if (compareTo(SELLER_LEAVES) >= 0) {
+            return Family.WITH_SELLERS;
+        }
         if (compareTo(PREVIEW_WAITS) >= 0) {
             return Family.WITH_BATCHES;
         }
@@ -118,11 +140,14 @@ enum Theme {
     }
 
     private boolean has(Kind kind) {
+        if (Kind.OF_SELLERS.contains(kind)) {
+            return family() == Family.WITH_SELLERS;
+        }
         if (Kind.OF_THE_PAST.contains(kind)) {
             return family() == Family.WITH_PAST;
         }
         // A file states its payments truly.
-        return family() == Family.WITH_BATCHES ? kind != Kind.MISSTATE_CURRENCY : !Kind.OF_BATCHES.contains(kind);
+        return isIn(Family.WITH_SELLERS) ? kind != Kind.MISSTATE_CURRENCY : !Kind.OF_BATCHES.contains(kind);
     }
 
     List<Move> opening(Random random, String amount) {

@@ -87,6 +87,13 @@ final class Truth {
 
     boolean wasSilent;
 
+    /** The payments whose seller has revoked the shop's access now. */
+    final Set<Integer> disconnectedSellers = new HashSet<>();
+    /** The payments whose seller has ever done so. */
+    final Set<Integer> everDisconnectedSellers = new HashSet<>();
+    /** The payments whose seller has no money now. */
+    final Set<Integer> sellersWithoutFunds = new HashSet<>();
+
     boolean workerIsStalled;
 
     /** When the database lost commits; null if it has not. */
@@ -392,6 +399,15 @@ final class Truth {
 
     BankDebit.State debit(int ofPayment) {
         return ofPayment == 0 ? debit : BankDebit.State.ARRIVED;
+    }
+
+    /** Whether the provider answers no look-up about this payment now. */
+    boolean isSilentAbout(int payment) {
+        return silent || disconnectedSellers.contains(payment);
+    }
+
+    boolean wasSilentAbout(int payment) {
+        return wasSilent || everDisconnectedSellers.contains(payment);
     }
 
     boolean hasFault() {

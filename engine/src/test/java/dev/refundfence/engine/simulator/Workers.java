@@ -254,6 +254,12 @@ final class Workers implements Product.Wire {
         } else {
             return;
         }
+        // A platform cannot keep all events of all its sellers.
+        if (product.story.hasSellers()
+                && product.refundable(webhook.about().payout().payment()).isEmpty()) {
+            truth.say("  Its payment is not registered, so its webhook is dropped.");
+            return;
+        }
         network.requireWorking();
         delivered.add(webhook);
         Payout payout = webhook.about().payout();

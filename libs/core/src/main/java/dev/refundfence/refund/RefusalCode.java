@@ -15,7 +15,7 @@ public enum RefusalCode implements LowerCaseEnum {
     SIGNATURE_INVALID,
     /** The workflow was started without the update {@code accept}, on a Temporal server that may ignore the case of workflow ids. */
     ACCEPT_MISSING,
-    /** This caller has no such payment, or the provider shows no captured payment of this id. */
+    /** This caller has no such payment, or the provider shows no captured payment of this id and seller. */
     PAYMENT_UNKNOWN,
     /** The caller already uses this payment id for another payment, or the provider's payment is registered under another id or caller. */
     PAYMENT_CONFLICT,

@@ -34,6 +34,17 @@ public record ValidPaymentRequest(
      *
      * @param account the merchant account, mode and region that it was taken with; null for the configured one
      * @param providerPaymentId the provider's id of it, in any form that we accept for that provider, such as Stripe's pi_ or ch_
+     * @param seller the seller's account that holds the payment, such as Stripe's acct_…; null for the merchant's own payment
      */
-    public record ProviderRef(String provider, @Nullable String account, String providerPaymentId) {}
+    public record ProviderRef(
+            String provider,
+            @Nullable String account,
+            String providerPaymentId,
+            @Nullable String seller) {
+
+        /** For the merchant's own payment. */
+        public ProviderRef(String provider, @Nullable String account, String providerPaymentId) {
+            this(provider, account, providerPaymentId, null);
+        }
+    }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
  *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
  * @param registeredAmount the payment's amount as the calling service has registered it with us; null if unknown
+ * @param seller the seller's account that holds the payment; null for the merchant's own payment
  */
 public record PaymentQuery(
         String provider,
@@ -22,7 +23,20 @@ public record PaymentQuery(
         Money amount,
         @Nullable ProviderKey key,
         @Nullable Long knownRefundedMinor,
-        @Nullable Money registeredAmount) {
+        @Nullable Money registeredAmount,
+        @Nullable String seller) {
+
+    /** For the merchant's own payment. */
+    public PaymentQuery(
+            String provider,
+            String account,
+            String providerPaymentId,
+            Money amount,
+            @Nullable ProviderKey key,
+            @Nullable Long knownRefundedMinor,
+            @Nullable Money registeredAmount) {
+        this(provider, account, providerPaymentId, amount, key, knownRefundedMinor, registeredAmount, null);
+    }
 
     /** For a provider that finds a payment without being told its amount. */
     public PaymentQuery(

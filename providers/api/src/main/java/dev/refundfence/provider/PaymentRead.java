@@ -101,7 +101,9 @@ public sealed interface PaymentRead {
         /** The payment was transferred to a seller. */
         TRANSFER,
         /** It was transferred to a seller, who paid the marketplace a fee. */
-        TRANSFER_AND_FEE
+        TRANSFER_AND_FEE,
+        /** The payment is on the seller's own account, and the seller paid the marketplace a fee. */
+        FEE
     }
 
     /** Whether the individual refunds that we know add up to the provider's refunded total for the payment. */

@@ -30,6 +30,17 @@ public interface ProviderGateway {
     default void requirePaymentId(String providerPaymentId) {}
 
     /**
+     * Whether a payment can be on a seller's account, for which the merchant acts with its own credentials, as with Stripe Connect. If so,
+     * every call must act for the seller that its arguments name. If not, a payment with a seller is refused.
+     */
+    default boolean supportsSellers() {
+        return false;
+    }
+
+    /** Checks the form of a seller's id. Throws an {@link IllegalArgumentException} that names the field and the fix. */
+    default void requireSeller(String seller) {}
+
+    /**
      * Whether this is a second form of a payment's id, such as Stripe's {@code ch_…} for a {@code pi_…}. Only {@link #findPayment} can tell
      * which payment it stands for, and may return the same id, as for a Stripe charge without a payment intent.
      */
@@ -49,6 +60,11 @@ public interface ProviderGateway {
      */
     default @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
         return null;
+    }
+
+    /** The overload that the application calls. {@code seller} is null for the merchant's own payment. */
+    default @Nullable FoundPayment findPayment(String id, @Nullable String seller) throws PaymentReadException {
+        return findPayment(id);
     }
 
     /**
@@ -169,10 +185,10 @@ public interface ProviderGateway {
     }
 
     /**
-     * Like {@link #find(String)}, for a provider that finds a refund more reliably under its payment. The refund may
-     * turn out to belong to another payment.
+     * Like {@link #find(String)}, for a provider that finds a refund more reliably under its payment, or only in the account of that
+     * payment's seller. The refund may turn out to belong to another payment.
      */
-    default ProviderResult find(String providerRefundId, String presumedPaymentId) {
+    default ProviderResult find(String providerRefundId, PaymentQuery presumedPayment) {
         return find(providerRefundId);
     }
 
@@ -275,7 +291,8 @@ public interface ProviderGateway {
          */
         public ProviderResult withReason(String text) {
             boolean isAboutCredentials = outcome instanceof ProviderOutcome.NotSent notSent
-                    && notSent.reason() == StopReason.CREDENTIALS_REFUSED;
+                    && (notSent.reason() == StopReason.CREDENTIALS_REFUSED
+                            || notSent.reason() == StopReason.SELLER_DISCONNECTED);
             return reply == null || isAboutCredentials
                     ? this
                     : new ProviderResult(outcome, reply.withReason(text), reports, lockOut);

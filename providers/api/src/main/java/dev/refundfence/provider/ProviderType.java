@@ -71,4 +71,9 @@ public interface ProviderType {
     default @Nullable String dashboardUrl(ProviderSettings settings) {
         return null;
     }
+
+    /** As {@link #dashboardUrl(ProviderSettings)}, for a payment on this seller's account. {@code seller} is safe in a URL. */
+    default @Nullable String dashboardUrl(ProviderSettings settings, String seller) {
+        return null;
+    }
 }

@@ -163,7 +163,9 @@ public final class RefundListSearch {
                         payment.amount(),
                         id,
                         null,
-                        null),
+                        null,
+                        SendRequest.CallerFields.NONE,
+                        payment.seller()),
                 LookupWay.LIST_BY_PAYMENT);
         return listed.outcome() instanceof Ambiguous
                 ? new ProviderResult(new NotFound("in the payment's list"), null, listed.reports())

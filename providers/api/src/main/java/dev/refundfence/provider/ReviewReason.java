@@ -55,6 +55,10 @@ public enum ReviewReason implements LowerCaseEnum {
     TRANSFER_UNAPPROVED,
     /** The provider has refused the refund because the account's balance is too low. */
     INSUFFICIENT_BALANCE,
+    /** The provider has refused the refund because the balance of the payment's seller is too low. */
+    SELLER_BALANCE_LOW,
+    /** For seven days, the provider has given us no access to the account of the payment's seller. */
+    SELLER_DISCONNECTED,
     /** The provider declined every send for a cause that can be fixed, such as an API key of the wrong account. */
     REFUSED_FOR_NOW,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */

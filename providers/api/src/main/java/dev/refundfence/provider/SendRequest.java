@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     rendered
  * @param acceptedAt when we accepted the refund request, by the database's clock; null if unknown
  * @param callerFields further fields of the calling service's refund request; {@link RefundLabels} selects those that the provider gets
+ * @param seller the seller's account that holds the payment; null for the merchant's own payment
  */
 public record SendRequest(
         RefundKey key,
@@ -28,7 +29,32 @@ public record SendRequest(
         @Nullable String providerRefundId,
         @Nullable String sentRequest,
         @Nullable Instant acceptedAt,
-        CallerFields callerFields) {
+        CallerFields callerFields,
+        @Nullable String seller) {
+
+    /** For the merchant's own payment. */
+    public SendRequest(
+            RefundKey key,
+            String provider,
+            ProviderKey providerKey,
+            String providerPaymentId,
+            Money amount,
+            @Nullable String providerRefundId,
+            @Nullable String sentRequest,
+            @Nullable Instant acceptedAt,
+            CallerFields callerFields) {
+        this(
+                key,
+                provider,
+                providerKey,
+                providerPaymentId,
+                amount,
+                providerRefundId,
+                sentRequest,
+                acceptedAt,
+                callerFields,
+                null);
+    }
 
     /** A send with empty caller fields. */
     public SendRequest(

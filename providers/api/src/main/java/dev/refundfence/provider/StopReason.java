@@ -53,7 +53,7 @@ public enum StopReason implements LowerCaseEnum {
     KEY_TOO_OLD,
     /** The payment must be fetched from the provider first, or again because it has changed meanwhile. */
     PAYMENT_UNREAD,
-    /** The provider does not know the payment, or our API key is another account's. */
+    /** The provider does not know the payment: its id or its seller is wrong, or our API key is another account's. */
     PAYMENT_NOT_FOUND,
     /** The provider took the payment in another currency than the caller has registered. */
     PAYMENT_CURRENCY_DIFFERS,
@@ -85,6 +85,8 @@ public enum StopReason implements LowerCaseEnum {
     NO_LOOK_UP,
     /** The provider rejects our credentials. All sends to it are then paused, until an operator has fixed the credentials. */
     CREDENTIALS_REFUSED,
+    /** The provider gives us no access to the account of the payment's seller. Other sellers' refunds go on. */
+    SELLER_DISCONNECTED,
     /** The provider has turned the request away, and will take it after a wait that it has named. */
     ASKED_TO_WAIT,
     /** The connection failed before the first byte, or the provider turned the request away unread. */

@@ -75,6 +75,19 @@ public sealed interface WebhookMessage {
         }
     }
 
+    /**
+     * An authentic webhook from a seller's account. A platform gets those for all that its sellers do, so {@code message} is dropped
+     * unless the payment is registered with this seller.
+     *
+     * @param providerPaymentIds the ids under which the message's payment may be registered
+     */
+    record OfSeller(String seller, List<String> providerPaymentIds, WebhookMessage message) implements WebhookMessage {
+
+        public OfSeller {
+            providerPaymentIds = List.copyOf(providerPaymentIds);
+        }
+    }
+
     /** Several messages, which are stored in this order. If one of them is forged, the reader must reject the whole. */
     record Batch(List<WebhookMessage> messages) implements WebhookMessage {
 

@@ -169,6 +169,12 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         return null;
     }
 
+    /** The reply to an authenticated request for an account to which the caller has no access; null for any other request. */
+    @Nullable
+    Reply replyIfForbidden(Request request) {
+        return null;
+    }
+
     String contentType() {
         return "application/json";
     }
@@ -374,6 +380,10 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
         }
         if (!isAuthenticated(request)) {
             return error(CommonError.UNAUTHENTICATED);
+        }
+        Reply forbidden = replyIfForbidden(request);
+        if (forbidden != null) {
+            return forbidden;
         }
         if (isOverRateLimit.test(request)) {
             return error(CommonError.RATE_LIMITED);

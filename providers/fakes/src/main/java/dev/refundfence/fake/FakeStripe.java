@@ -17,11 +17,19 @@ import org.jspecify.annotations.Nullable;
  * A fake of Stripe. It stores every reply under its idempotency key for a day, errors included. A payment {@code pi_7}
  * has the charge {@code ch_7}. A payment that is added as {@code ch_…} or {@code py_…} is a charge without a payment
  * intent.
+ *
+ * <p>With Connect, each seller has an account of its own, which the header {@code Stripe-Account} selects. A direct charge, its refunds and
+ * their idempotency keys exist only there. Its events name the account, and are signed with the Connect endpoint's secret.
  */
 public final class FakeStripe extends FakeProvider {
 
+    /** The seller to which every destination charge is transferred. */
+    public static final String DESTINATION = "acct_seller";
+
     private static final String API_KEY = "sk_test_fake";
     private static final String WEBHOOK_SECRET = "whsec_" + "s".repeat(32);
+    private static final String CONNECT_WEBHOOK_SECRET = "whsec_" + "c".repeat(32);
+    private static final String ACCOUNT_FIELD = "\"account\":";
     private static final String FAILED_CHARGE_SUFFIX = "_failed";
     private static final String BANK_DETAILS_NEXT_ACTION =
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
@@ -34,6 +42,10 @@ public final class FakeStripe extends FakeProvider {
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
     private final Map<String, Long> overstatementByPayment = new HashMap<>();
     private final Set<String> failedChargeIds = new HashSet<>();
+    private final Map<String, String> sellerByPayment = new HashMap<>();
+    private final Map<String, Long> directChargeFees = new HashMap<>();
+    private final Set<String> connectedSellers = new HashSet<>();
+    private final Set<String> sellersWithoutFunds = new HashSet<>();
     private @Nullable String balanceJson;
 
     public FakeStripe() throws IOException {
@@ -47,6 +59,14 @@ public final class FakeStripe extends FakeProvider {
     }
 
     @Override
+    public Map<String, String> environment(String name) {
+        Map<String, String> variables = new HashMap<>(super.environment(name));
+        variables.replaceAll(
+                (variable, value) -> value.equals(WEBHOOK_SECRET) ? value + "," + CONNECT_WEBHOOK_SECRET : value);
+        return variables;
+    }
+
+    @Override
     public String paymentId(long number) {
         return "pi_" + number;
     }
@@ -54,8 +74,9 @@ public final class FakeStripe extends FakeProvider {
     @Override
     public Webhook signedWebhook(String event) {
         long now = Instant.now().getEpochSecond();
-        String signature = Webhook.hexHmac(
-                violates(ContractViolation.SIGNS_WRONGLY) ? "another" : WEBHOOK_SECRET, now + "." + event);
+        String secret = event.startsWith("{" + ACCOUNT_FIELD) ? CONNECT_WEBHOOK_SECRET : WEBHOOK_SECRET;
+        String signature =
+                Webhook.hexHmac(violates(ContractViolation.SIGNS_WRONGLY) ? "another" : secret, now + "." + event);
         return new Webhook(Map.of("stripe-signature", "t=" + now + ",v1=" + signature), event);
     }
 
@@ -98,6 +119,77 @@ public final class FakeStripe extends FakeProvider {
             String payment, long captured, String currency, long applicationFee) {
         capture(payment, captured, currency);
         applicationFees.put(payment, applicationFee);
+    }
+
+    /** Adds a Connect direct charge on the seller's account, and connects that seller. {@code applicationFee} may be zero. */
+    public synchronized void captureDirectCharge(
+            String seller, String payment, long captured, String currency, long applicationFee) {
+        capture(payment, captured, currency);
+        sellerByPayment.put(payment, seller);
+        connectedSellers.add(seller);
+        if (applicationFee > 0) {
+            directChargeFees.put(payment, applicationFee);
+        }
+    }
+
+    /** The seller revokes the platform's access. Every request for its account gets a 403, and it sends no events. */
+    public synchronized void disconnect(String seller) {
+        connectedSellers.remove(seller);
+    }
+
+    public synchronized void reconnect(String seller) {
+        connectedSellers.add(seller);
+    }
+
+    /** Until {@link #topUpSeller}, a refund of the seller's direct charge stays pending, and the reversal of a transfer is refused. */
+    public synchronized void emptySellerBalance(String seller) {
+        sellersWithoutFunds.add(seller);
+    }
+
+    /** The seller has money again, and Stripe pays the pending refunds of its direct charges. */
+    public synchronized void topUpSeller(String seller) {
+        sellersWithoutFunds.remove(seller);
+        sellerByPayment.keySet().stream()
+                .filter(payment -> isInAccount(payment, seller))
+                .forEach(this::topUp);
+    }
+
+    @Override
+    boolean isQueuedForLackOfFunds(Refund refund) {
+        return sellerByPayment.containsKey(refund.payment())
+                && refund.status().equals("pending")
+                && "insufficient_funds".equals(refundReasonByPayment.get(refund.payment()));
+    }
+
+    @Override
+    synchronized @Nullable Reply replyIfForbidden(Request request) {
+        String seller = accountOf(request);
+        return seller.isEmpty() || connectedSellers.contains(seller)
+                ? null
+                : error(
+                        403,
+                        "invalid_request_error",
+                        "\"code\":\"account_invalid\",\"message\":\"The provided key 'sk_test_***fake' does not have access to account '"
+                                + seller + "'\"");
+    }
+
+    /** Empty for the platform's own account. */
+    private static String accountOf(Request request) {
+        return request.header("stripe-account");
+    }
+
+    private synchronized boolean isInAccount(String payment, String account) {
+        return sellerByPayment.getOrDefault(payment, "").equals(account);
+    }
+
+    private void publishAbout(String payment, String type, String object) {
+        String seller = sellerByPayment.get(payment);
+        if (seller == null) {
+            publishEvent(number -> eventJson("evt_" + number, type, object));
+        } else if (connectedSellers.contains(seller)) {
+            publishEvent(number -> "{" + ACCOUNT_FIELD + "\"" + seller + "\","
+                    + eventJson("evt_" + number, type, object).substring(1));
+        }
     }
 
     /** This payment's refunds are shown in another currency than the payment. */
@@ -154,12 +246,12 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     void onRefundChanged(Refund refund) {
-        publishEvent(number -> eventJson("evt_" + number, "refund.updated", refundJson(refund)));
+        publishAbout(refund.payment(), "refund.updated", refundJson(refund));
     }
 
     @Override
     void onDisputeChanged(Payment payment, String status) {
-        publishEvent(number -> eventJson("evt_" + number, "charge.dispute.updated", disputeJson(payment)));
+        publishAbout(payment.id(), "charge.dispute.updated", disputeJson(payment));
     }
 
     @Override
@@ -175,9 +267,10 @@ public final class FakeStripe extends FakeProvider {
             return null;
         }
         Map<String, String> fields = Request.parseForm(request.body());
+        String key = request.header("idempotency-key");
         return new RefundRequest(
-                namedPayment(fields),
-                request.header("idempotency-key"),
+                isInAccount(namedPayment(fields), accountOf(request)) ? namedPayment(fields) : "",
+                key.isEmpty() ? "" : accountOf(request) + key,
                 Long.parseLong(fields.getOrDefault("amount", "0")),
                 "",
                 fields);
@@ -199,6 +292,12 @@ public final class FakeStripe extends FakeProvider {
         if (lacksFunds(send)) {
             return error(400, "invalid_request_error", "\"code\":\"balance_insufficient\"");
         }
+        if ("true".equals(send.references().get("reverse_transfer")) && sellersWithoutFunds.contains(DESTINATION)) {
+            return error(
+                    400,
+                    "invalid_request_error",
+                    "\"message\":\"The recipient of this transfer does not have sufficient funds in their Stripe balance to reverse this amount.\"");
+        }
         long left = refundableAmount(send.payment());
         if (left == 0) {
             return error(400, "invalid_request_error", "\"code\":\"charge_already_refunded\"");
@@ -212,6 +311,10 @@ public final class FakeStripe extends FakeProvider {
                     "invalid_request_error",
                     "\"param\":\"amount\",\"message\":\"Refund amount is greater than " + limit + "\"");
         }
+        if (sellersWithoutFunds.contains(sellerByPayment.get(send.payment()))) {
+            refundReasonByPayment.put(send.payment(), "insufficient_funds");
+            return createRefund(send, "pending");
+        }
         return createRefund(send);
     }
 
@@ -222,6 +325,7 @@ public final class FakeStripe extends FakeProvider {
             return "Cannot reverse transfer on charge ch_1 because it does not have an associated transfer.";
         }
         if ("true".equals(fields.get("refund_application_fee"))
+                && !directChargeFees.containsKey(send.payment())
                 && (!reversesTransfer || applicationFees.getOrDefault(send.payment(), 0L) == 0)) {
             return "Attempting to refund_application_fee on ch_1, but it has no application fee or keeps its transfer";
         }
@@ -258,6 +362,11 @@ public final class FakeStripe extends FakeProvider {
                             "invalid_request_error",
                             "\"message\":\"The provided key lacks the permission rak_balance_read\"")
                     : new Reply(200, balanceJson);
+        }
+        String id = request.pathSegment(3);
+        String queried = findRefund(id).map(Refund::payment).orElse(id.isEmpty() ? named : paymentOf(id));
+        if (!isInAccount(queried, accountOf(request))) {
+            return error(CommonError.NOT_FOUND);
         }
         if (request.pathSegment(2).equals("charges")) {
             return chargeById(request.pathSegment(3));
@@ -348,7 +457,7 @@ public final class FakeStripe extends FakeProvider {
                         paymentsHidingAmountRefunded.contains(id) ? 0 : rest + paidOrPendingTotal(id),
                         disputeStatusByPayment.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
-                        applicationFees.get(id));
+                        directChargeFees.containsKey(id) ? directChargeFees.get(id) : applicationFees.get(id));
     }
 
     private Reply intentReply(Payment payment, boolean withCharge) {
@@ -362,11 +471,11 @@ public final class FakeStripe extends FakeProvider {
         return new Reply(200, """
             {"id":"%s","object":"payment_intent","amount_received":%s,"currency":"%s",%s"latest_charge":%s}\
             """.formatted(
-                        id,
-                        payment.captured(),
-                        lowerCaseCurrencyOf(id),
-                        applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"acct_seller\"}," : "",
-                        withCharge ? chargeJson(payment) : "\"" + chargeOf(id) + "\""));
+                id,
+                payment.captured(),
+                lowerCaseCurrencyOf(id),
+                applicationFees.containsKey(id) ? "\"transfer_data\":{\"destination\":\"" + DESTINATION + "\"}," : "",
+                withCharge ? chargeJson(payment) : "\"" + chargeOf(id) + "\""));
     }
 
     private String disputeJson(Payment payment) {

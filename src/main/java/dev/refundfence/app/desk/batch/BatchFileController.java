@@ -160,6 +160,7 @@ public class BatchFileController {
                 .addAttribute("export", export)
                 .addAttribute("form", form)
                 .addAttribute("providers", new TreeSet<>(providers.names()))
+                .addAttribute("hasSellers", providers.anySupportsSellers())
                 .addAttribute("registered", ColumnsForm.REGISTERED);
         return "batch-columns";
     }

@@ -28,7 +28,9 @@ record ColumnsForm(
         @Nullable String statusColumn,
         @Nullable String shownStatusColumn,
         @Nullable List<String> statuses,
-        @Nullable String reason) {
+        @Nullable String reason,
+        @Nullable String seller,
+        @Nullable String sellerColumn) {
 
     /** In place of a provider, whose name never has an underscore: the ids are the caller's own. */
     static final String REGISTERED = "_registered";
@@ -48,6 +50,8 @@ record ColumnsForm(
                 needsCaptured ? guess.amountColumn() : null,
                 null,
                 export.statusColumn(),
+                null,
+                null,
                 null,
                 null,
                 null);
@@ -86,6 +90,8 @@ record ColumnsForm(
                 itemColumn,
                 requireNonNullElse(statusColumn, ""),
                 hasStatusColumn() && statuses != null ? String.join(",", statuses) : null,
-                reason);
+                reason,
+                isRegistered ? null : seller,
+                isRegistered ? null : sellerColumn);
     }
 }

@@ -27,6 +27,8 @@ import org.springframework.util.StringUtils;
 @Component("labels")
 public final class Labels {
 
+    private static final int MAX_SELLERS_NAMED = 10;
+
     /** A provider's brand name, or else its configured name with a capital. */
     public static String provider(String name) {
         return Messages.exists("brand." + name) ? message("brand." + name) : StringUtils.capitalize(name);
@@ -69,6 +71,7 @@ public final class Labels {
             case "request_altered" -> "escalate";
             case "held_disputed" -> "held";
             case "insufficient_balance" -> "top_up";
+            case "seller_balance_low", "seller_disconnected" -> "ask_seller";
             default -> "decide";
         };
     }
@@ -77,7 +80,8 @@ public final class Labels {
     public static @Nullable Resolution usualResolution(String cause) {
         return switch (cause) {
             case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
-            case "provider_unreachable", "internal_error", "refused_for_now" -> Resolution.SEND_AGAIN;
+            case "provider_unreachable", "internal_error", "refused_for_now", "seller_disconnected" ->
+                Resolution.SEND_AGAIN;
             default -> null;
         };
     }
@@ -113,10 +117,36 @@ public final class Labels {
     }
 
     /**
-     * The refunds that wait for money in our balance at a provider, such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that
+     * The refunds that wait for money in our balance at a provider or in sellers', such as {@code 5 refunds wait for €225.00}. {@code isCapped} says that
      * the query counts at most {@link WaitingRefunds#MAX_PER_GROUP}, so that the real number may be higher.
      */
     public static String lowBalanceText(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
+        List<LowBalance> own = balances.stream().filter(low -> !low.ofSeller()).toList();
+        List<LowBalance> ofSellers =
+                balances.stream().filter(LowBalance::ofSeller).toList();
+        if (ofSellers.isEmpty()) {
+            return waitingSum(own, isCapped, user);
+        }
+        List<String> sellers = ofSellers.stream()
+                .flatMap(low -> Stream.ofNullable(low.seller()))
+                .distinct()
+                .toList();
+        String names = sellers.size() > MAX_SELLERS_NAMED
+                ? String.join(", ", sellers.subList(0, MAX_SELLERS_NAMED)) + ", …"
+                : String.join(", ", sellers);
+        return (own.isEmpty() ? "" : waitingSum(own, isCapped, user) + " · ")
+                + message("low_balance.of_sellers", waitingSum(ofSellers, isCapped, user))
+                + (names.isEmpty() ? "" : " (" + names + ")");
+    }
+
+    /** Says whose money is missing. {@code balances} are those of one provider, and at least one. */
+    public static String lowBalanceTitle(List<LowBalance> balances) {
+        return message(
+                balances.stream().allMatch(LowBalance::ofSeller) ? "low_balance.sellers_title" : "low_balance.title",
+                provider(balances.getFirst().provider()));
+    }
+
+    private static String waitingSum(List<LowBalance> balances, boolean isCapped, CurrentUser user) {
         int count = balances.stream().mapToInt(LowBalance::refunds).sum();
         return message(
                 isCapped && count >= WaitingRefunds.MAX_PER_GROUP

@@ -53,19 +53,30 @@ class PaymentLookUpController {
 
     /**
      * The form's fields, as typed. {@code id} is the provider's id of the payment. {@code order} is the id under which the calling service
-     * knows the payment; empty to use {@code id}.
+     * knows the payment; empty to use {@code id}. {@code seller} is empty for a payment on the merchant's own account.
      */
-    record Form(String provider, String id, String caller, String order) {
+    record Form(String provider, String id, String caller, String order, String seller) {
 
         Form {
             provider = Objects.requireNonNullElse(provider, "");
             id = DeskRequests.typed(id);
             caller = Objects.requireNonNullElse(caller, "");
             order = DeskRequests.typed(order);
+            seller = DeskRequests.typed(seller);
         }
 
         PaymentRequest toRequest() {
-            return new PaymentRequest(caller, order.isEmpty() ? id : order, provider, null, id, null, null, null, null);
+            return new PaymentRequest(
+                    caller,
+                    order.isEmpty() ? id : order,
+                    provider,
+                    null,
+                    id,
+                    seller.isEmpty() ? null : seller,
+                    null,
+                    null,
+                    null,
+                    null);
         }
     }
 
@@ -74,7 +85,7 @@ class PaymentLookUpController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     String form(@RequestParam(defaultValue = "") String id, Model model) {
-        return show(new Form("", id, "", ""), model);
+        return show(new Form("", id, "", "", ""), model);
     }
 
     @PostMapping(PATH)
@@ -123,6 +134,7 @@ class PaymentLookUpController {
         Map<Boolean, List<String>> byLookUpSupport =
                 providers.names().stream().sorted().collect(Collectors.partitioningBy(registrations::canLookUp));
         model.addAttribute("form", form)
+                .addAttribute("hasSellers", providers.anySupportsSellers())
                 .addAttribute("readable", byLookUpSupport.get(true))
                 .addAttribute("unreadable", Labels.providers(byLookUpSupport.getOrDefault(false, List.of())))
                 .addAttribute(

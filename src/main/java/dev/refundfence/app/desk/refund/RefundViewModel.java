@@ -69,10 +69,14 @@ public record RefundViewModel(
      *
      * @param reason the requester's free text; null if none
      * @param providerPaymentId the provider's id of the payment; null if the payment is not registered
+     * @param seller the seller's account that holds the payment; null if there is none
      * @param handled the audit entry in which an operator says what was done after the refund ended unpaid; null if there is none
      */
     public record Background(
-            @Nullable String reason, @Nullable String providerPaymentId, AuditLog.@Nullable Entry handled) {}
+            @Nullable String reason,
+            @Nullable String providerPaymentId,
+            @Nullable String seller,
+            AuditLog.@Nullable Entry handled) {}
 
     public Refund refund() {
         return details.refund();
@@ -106,7 +110,8 @@ public record RefundViewModel(
     }
 
     public boolean waitsForTopUp() {
-        return inboxItem != null && inboxItem.reason().equals(WorkList.LOW_BALANCE);
+        return inboxItem != null
+                && List.of(WorkList.LOW_BALANCE, WorkList.SELLER_BALANCE_LOW).contains(inboxItem.reason());
     }
 
     /** The provider's newest report of a refusal, failure or error; null if there is none, or if the refund is paid or pending. */

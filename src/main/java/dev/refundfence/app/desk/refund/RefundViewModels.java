@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.ProviderControls;
@@ -108,11 +109,12 @@ public final class RefundViewModels {
                 key.operationKey().value(),
                 null,
                 null);
+        Optional<Payment> payment =
+                payments.find(key.caller(), found.refund().paymentId()).map(Payments.StoredPayment::payment);
         return new Background(
                 found.extras().reason(),
-                payments.find(key.caller(), found.refund().paymentId())
-                        .map(stored -> stored.payment().providerRef().providerPaymentId())
-                        .orElse(null),
+                payment.map(it -> it.providerRef().providerPaymentId()).orElse(null),
+                payment.map(Payment::seller).orElse(null),
                 // Other callers may have a refund with the same operation key.
                 log.page(handling, null, MAX_OTHER_REFUNDS).stream()
                         .filter(entry -> key.caller().value().equals(entry.caller()))
@@ -143,7 +145,10 @@ public final class RefundViewModels {
         ProviderProperties provider = properties.providers().get(name);
         String address = properties.desk().dashboards().get(name);
         if (address == null && provider != null && provider.enabled()) {
-            address = provider.installedType().dashboardUrl(provider.settings());
+            String seller = view.background().seller();
+            address = seller == null
+                    ? provider.installedType().dashboardUrl(provider.settings())
+                    : provider.installedType().dashboardUrl(provider.settings(), seller);
         }
         String payment = view.background().providerPaymentId();
         return address == null || payment == null ? null : address.replace("{payment}", CurrentUser.encode(payment));

@@ -139,7 +139,7 @@ public class InboxController {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
             return user.hasRole("approver") ? "/desk/approvals" : null;
         }
-        if (cause.equals(WorkList.LOW_BALANCE)) {
+        if (cause.equals(WorkList.LOW_BALANCE) || cause.equals(WorkList.SELLER_BALANCE_LOW)) {
             return user.hasRole("approver") ? "/desk/providers" : null;
         }
         return BulkForms.isAvailableTo(cause, user)

@@ -36,7 +36,8 @@ class LowBalancesController {
     record TopUpBody(@Nullable String reason) {}
 
     /**
-     * Lists the refunds that wait for a top-up of our balance at their provider, summed by provider and currency (see
+     * Lists the refunds that wait for a top-up of our balance at their provider, or of a seller's, summed by provider, currency and
+     * seller (see
      * docs/how-to/operate.md).
      */
     @GetMapping

@@ -197,7 +197,7 @@ final class SampleRefund {
                 ? null
                 : new OpenReview(
                         1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
-        var background = new RefundViewModel.Background(null, null, null);
+        var background = new RefundViewModel.Background(null, null, null, null);
         var events = Timeline.of(details, standing, background, List.of(), USER);
         return new RefundViewModel(
                 details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);

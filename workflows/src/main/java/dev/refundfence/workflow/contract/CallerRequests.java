@@ -79,7 +79,7 @@ final class CallerRequests {
                 caller,
                 payment.paymentId(),
                 new ValidPaymentRequest.ProviderRef(
-                        payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
+                        payment.provider(), payment.providerAccount(), payment.providerPaymentId(), payment.seller()),
                 payment.captured(),
                 payment.earlierRefunds());
     }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param provider the provider's name, as the refund workers are configured for it
  * @param providerAccount the merchant account that it was taken with; null means the provider's currently configured account
  * @param providerPaymentId the provider's id of the payment
+ * @param seller the seller's account that holds the payment, such as Stripe's {@code acct_…}; null for the merchant's own payment
  * @param capturedMinor integer minor units, more than zero; null, like {@code currency}, if the provider is to be asked
  * @param currency upper-case ISO 4217 code
  * @param earlierRefunds refunds of this payment that other systems have already made; null means none
@@ -27,12 +28,13 @@ public record PaymentRequest(
         String provider,
         @Nullable String providerAccount,
         String providerPaymentId,
+        @Nullable String seller,
         @Nullable Long capturedMinor,
         @Nullable String currency,
         @Nullable List<EarlierRefund> earlierRefunds,
         @Nullable String signature) {
 
-    /** Creates an unsigned registration without earlier refunds. */
+    /** Creates an unsigned registration without a seller or earlier refunds. */
     public PaymentRequest(
             String caller,
             String paymentId,
@@ -41,7 +43,17 @@ public record PaymentRequest(
             String providerPaymentId,
             long capturedMinor,
             String currency) {
-        this(caller, paymentId, provider, providerAccount, providerPaymentId, capturedMinor, currency, null, null);
+        this(
+                caller,
+                paymentId,
+                provider,
+                providerAccount,
+                providerPaymentId,
+                null,
+                capturedMinor,
+                currency,
+                null,
+                null);
     }
 
     /** A copy with this signature, or an unsigned copy if {@code signature} is null. */
@@ -52,6 +64,7 @@ public record PaymentRequest(
                 provider,
                 providerAccount,
                 providerPaymentId,
+                seller,
                 capturedMinor,
                 currency,
                 earlierRefunds,

@@ -20,6 +20,7 @@ public final class PaymentRequestValidator {
     // The lengths are the columns' widths. Only characters that are safe in logs and terminals are allowed.
     private static final Pattern PROVIDER_NAME_PATTERN = Pattern.compile("[a-z0-9-]{1,32}");
     private static final Pattern ACCOUNT_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,128}");
+    private static final Pattern SELLER_PATTERN = Pattern.compile("[A-Za-z0-9_-]{1,128}");
     private static final Pattern PROVIDER_ID_PATTERN = Pattern.compile("[\\x21-\\x7e]{1,255}");
 
     /** How many refunds a registration may declare as already made. It is limited because the payment is locked while they are stored. */
@@ -61,6 +62,7 @@ public final class PaymentRequestValidator {
                 request.providerRef().provider(),
                 request.providerRef().account(),
                 request.providerRef().providerPaymentId(),
+                request.providerRef().seller(),
                 captured == null ? null : captured.minor(),
                 captured == null ? null : captured.currency(),
                 request.earlierRefunds(),
@@ -72,7 +74,7 @@ public final class PaymentRequestValidator {
                 new Caller(request.caller()),
                 request.paymentId(),
                 new ValidPaymentRequest.ProviderRef(
-                        request.provider(), request.providerAccount(), request.providerPaymentId()),
+                        request.provider(), request.providerAccount(), request.providerPaymentId(), request.seller()),
                 request.capturedMinor() == null || request.currency() == null
                         ? null
                         : new Money(request.capturedMinor(), request.currency()),
@@ -97,6 +99,11 @@ public final class PaymentRequestValidator {
         if (isMissing(request.providerPaymentId())
                 || !PROVIDER_ID_PATTERN.matcher(request.providerPaymentId()).matches()) {
             return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters");
+        }
+        if (request.seller() != null
+                && !SELLER_PATTERN.matcher(request.seller()).matches()) {
+            return bodyInvalid(
+                    "seller must be the provider's id of the seller's account, 1 to 128 characters of A-Z a-z 0-9 _ -, or be left out");
         }
         return null;
     }

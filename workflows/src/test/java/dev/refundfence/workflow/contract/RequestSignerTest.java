@@ -29,7 +29,7 @@ class RequestSignerTest {
     private static final EarlierRefund BARE = new EarlierRefund(500, null, null, null);
     private static final RequestSigner SIGNER = new RequestSigner("s".repeat(32));
     private static final PaymentRequest PAYMENT =
-            new PaymentRequest("shop", "p-1", "stripe", "acct", "pi_1", 9_000L, "EUR", List.of(FULL), null);
+            new PaymentRequest("shop", "p-1", "stripe", "acct", "pi_1", null, 9_000L, "EUR", List.of(FULL), null);
     private static final RefundRequest REFUND = new RefundRequest(
             "shop",
             "r-1",
@@ -79,6 +79,10 @@ class RequestSignerTest {
     void a_change_of_any_field_changes_the_signature() throws ReflectiveOperationException {
         assertEveryFieldIsSigned(REFUND, SIGNER::signRefund);
         assertEveryFieldIsSigned(PAYMENT, SIGNER::signPayment);
+        assertEveryFieldIsSigned(
+                new PaymentRequest(
+                        "shop", "p-1", "stripe", "acct", "pi_1", "acct_7", 9_000L, "EUR", List.of(FULL), null),
+                SIGNER::signPayment);
         assertEveryFieldIsSigned(STATUS, SIGNER::signStatus);
     }
 

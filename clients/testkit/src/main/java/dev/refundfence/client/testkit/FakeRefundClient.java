@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
- * the same test suite as the real clients. It has no approvals or daily limits, accepts any provider, and does not verify the refunds that
+ * the same test suite as the real clients. It has no approvals or daily limits, accepts any provider and seller, and does not verify the refunds that
  * a registration lists as made by other systems ("earlier refunds").
  *
  * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sending to the fake
@@ -264,7 +264,13 @@ public final class FakeRefundClient implements RefundClient {
                     "history_invalid", "earlier_refunds: they exceed what was captured, or a key names another refund");
         }
         var registered = new NewPayment(
-                id, payment.provider(), payment.providerAccount(), payment.providerPaymentId(), captured, List.of());
+                id,
+                payment.provider(),
+                payment.providerAccount(),
+                payment.providerPaymentId(),
+                captured,
+                List.of(),
+                payment.seller());
         payments.put(id, new Payment(registered, captured, refundedElsewhereMinor));
         keyed.forEach(this::storeEarlierRefund);
         return stored == null ? new Registration.Registered() : new Registration.AlreadyRegistered();
@@ -308,6 +314,13 @@ public final class FakeRefundClient implements RefundClient {
         }
         if (storePayment(id, payment) instanceof Registration.Refused refused && !isRepeat(request, id)) {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
+        }
+        Payment stored = payments.get(id);
+        if (stored != null
+                && payment.seller() != null
+                && !payment.seller().equals(stored.registered().seller())) {
+            return Acceptance.fromErrorCode(
+                    "operation_key_conflict", "this key's refund is of another seller's payment");
         }
         return acceptUnlessKeyIsUsed(new NewRefund(
                 request.key(),

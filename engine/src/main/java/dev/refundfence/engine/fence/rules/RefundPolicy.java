@@ -40,6 +40,8 @@ public final class RefundPolicy {
 
     /** How long a refund waits for its payment's capture. A SEPA debit takes up to 14 business days, and this adds holidays. */
     private static final Duration MAX_WAIT_FOR_CAPTURE = Duration.ofDays(25);
+    /** How long a refund waits for its seller to connect again. Operators must then decide, because the seller may be gone for good. */
+    private static final Duration MAX_WAIT_FOR_SELLER = Duration.ofDays(7);
 
     /** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
     private static final int CAPTURE_POLLS_PER_WAIT = 24;
@@ -391,7 +393,7 @@ public final class RefundPolicy {
                 Backoff.shorter(
                         timeUntilReview(wait),
                         Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
-            case OTHER_REFUND_PENDING -> Backoff.shorter(timeUntilReview(wait), poll);
+            case OTHER_REFUND_PENDING, SELLER_DISCONNECTED -> Backoff.shorter(timeUntilReview(wait), poll);
             case TOTAL_DIFFERS -> backoffAfterTries(tries);
             case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
@@ -440,9 +442,11 @@ public final class RefundPolicy {
     private Duration timeUntilReview(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
         boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
-        Duration limit = wait.cause() == StopReason.NOT_CAPTURED
-                ? MAX_WAIT_FOR_CAPTURE
-                : isLongWait ? limits.pendingFor() : limits.unknownFor();
+        Duration limit = switch (wait.cause()) {
+            case NOT_CAPTURED -> MAX_WAIT_FOR_CAPTURE;
+            case SELLER_DISCONNECTED -> MAX_WAIT_FOR_SELLER;
+            default -> isLongWait ? limits.pendingFor() : limits.unknownFor();
+        };
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
         return Duration.between(now, deadlineExtendedForLockout(limit, since));

@@ -178,6 +178,7 @@ public final class SendRules {
             // be lost.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
+case SELLER_DISCONNECTED -> Effect.WAIT.then(ReviewReason.SELLER_DISCONNECTED);
             case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOST_COMMITS -> Effect.REVIEW.then(ReviewReason.LOST_COMMITS);
@@ -207,7 +208,7 @@ public final class SendRules {
         LOOK_UP,
         /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
-        /** Wait longer: 25 days for a capture, and otherwise until the provider's time limit for pending refunds. */
+        /** Wait longer: 25 days for a capture, 7 days for a seller, and otherwise until the provider's time limit for pending refunds. */
         WAIT,
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */

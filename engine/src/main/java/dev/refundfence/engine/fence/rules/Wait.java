@@ -28,7 +28,7 @@ public record Wait(StopReason cause, Instant since) {
         StopReason cause = Objects.requireNonNullElse(call.stopReason(), StopReason.STALLED);
         // A send begins only once its payment allows that, so its 429 starts a wait of its own.
         boolean hasSendBegun = call.kind() == NextAction.SEND && call.calledAt() != null;
-        return before == null || (isAboutPayment(before.cause) && hasSendBegun)
+        return before == null || (isAboutPayment(before.cause) && hasSendBegun && cause != before.cause)
                 ? new Wait(cause, call.claimedAt())
                 : before.afterCall(cause, call.claimedAt());
     }
@@ -45,7 +45,12 @@ public record Wait(StopReason cause, Instant since) {
     /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
     public static boolean isAboutPayment(@Nullable StopReason cause) {
         return switch (cause) {
-            case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, OTHER_REFUND_PENDING -> true;
+            case NOT_CAPTURED,
+                    DISPUTED,
+                    OTHER_MONEY_UNCONFIRMED,
+                    REFUNDS_UNEXPLAINED,
+                    OTHER_REFUND_PENDING,
+                    SELLER_DISCONNECTED -> true;
             case null, default -> false;
         };
     }
@@ -53,6 +58,7 @@ public record Wait(StopReason cause, Instant since) {
     private static int priority(StopReason cause) {
         return switch (cause) {
             case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
+            case SELLER_DISCONNECTED -> 2;
             // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier
             // ones are over.
             case NOT_CAPTURED -> 2;

@@ -304,6 +304,24 @@ enum PolicyRow {
             a send is open | stopped 0 not_captured, send 9 unknown, stopped 99 capture_ended | capture_ended | blind | 99 | review not_captured
             an outage does not restart them | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
             """),
+    NOT_SENT_SELLER_AWAITED(
+            "NotSent",
+            "the provider gives no access to the payment's seller: for 7 days, even if a send is open",
+            "reschedule",
+            """
+            nothing was sent | stopped 0 seller_disconnected, stopped 600000 seller_disconnected | seller_disconnected | usual | 600000 | reschedule send 300.0s
+            a send got no answer | send 0 unknown, look-up 60 not_sent | seller_disconnected | usual | 61 | reschedule reconcile 60.0s
+            """),
+    NOT_SENT_SELLER_GONE("NotSent", "the same after 7 days, and no send is open", "review seller_disconnected", """
+            7 days | stopped 0 seller_disconnected, stopped 604800 seller_disconnected | seller_disconnected | usual | 604800 | review seller_disconnected
+            """),
+    DECLINED_FOR_SELLER(
+            "Declined",
+            "every send was refused, for lack of money in a seller's account",
+            "review seller_balance_low",
+            """
+            the only send | send 0 declined | seller_low | usual | 1 | review seller_balance_low
+            """),
     NOT_SENT_CAPTURE_ENDED(
             "NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
             the debit fails | stopped 0 not_captured, stopped 60 capture_ended | capture_ended | usual | 61 | fail capture_ended

@@ -130,7 +130,9 @@ class RefundPolicyTest {
             case "unsupported" -> new NotSent(StopReason.PAYMENT_UNSUPPORTED);
             case "failed_early" -> new Failed("re_1", "early", ReviewReason.NOT_CAPTURED);
             case "too_early" -> new Declined("early", ReviewReason.NOT_CAPTURED, false);
+            case "seller_low" -> new Declined("low", ReviewReason.SELLER_BALANCE_LOW, false);
             case "not_captured",
+                    "seller_disconnected",
                     "capture_ended",
                     "turn_taken",
                     "other_refund_pending",

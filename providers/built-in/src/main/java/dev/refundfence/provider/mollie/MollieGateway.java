@@ -122,7 +122,8 @@ final class MollieGateway extends HttpGateway {
     }
 
     @Override
-    public ProviderResult find(String providerRefundId, String presumedPaymentId) {
+    public ProviderResult find(String providerRefundId, PaymentQuery presumedPayment) {
+        String presumedPaymentId = presumedPayment.providerPaymentId();
         if (!MollieRefund.ID_PATTERN.matcher(providerRefundId).matches()
                 || !MollieRefund.PAYMENT_ID.matcher(presumedPaymentId).matches()) {
             return find(providerRefundId);

@@ -2,12 +2,12 @@ package dev.refundfence.provider.stripe;
 
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderSettings;
-import java.util.List;
 import java.util.Optional;
 
 /**
- * The settings that say who bears the refund of a Connect destination charge
- * (https://docs.stripe.com/connect/destination-charges#issue-refunds). They have no default, because either choice costs somebody money.
+ * The settings that say who bears the refund of a Connect charge. A destination charge needs both, which have no default, because either
+ * choice costs somebody money (https://docs.stripe.com/connect/destination-charges#issue-refunds). The seller bears the refund of a direct
+ * charge, and gets our fee back only if {@code refund-application-fee} is true (https://docs.stripe.com/connect/direct-charges#issue-refunds).
  */
 final class ConnectSettings {
 
@@ -22,23 +22,29 @@ final class ConnectSettings {
     private ConnectSettings() {}
 
     static Optional<String> validate(ProviderSettings settings) {
-        List<String> both = List.of(settings.get(REVERSE_TRANSFER), settings.get(REFUND_APPLICATION_FEE));
-        if (both.equals(List.of("false", "true"))) {
-            return Optional.of(REFUND_APPLICATION_FEE + " must be false while " + REVERSE_TRANSFER
-                    + " is, because Stripe requires that");
-        }
-        return both.equals(List.of("", "")) || both.stream().allMatch(value -> value.matches("true|false"))
+        String transfer = settings.get(REVERSE_TRANSFER);
+        String fee = settings.get(REFUND_APPLICATION_FEE);
+        boolean isValid =
+                transfer.matches("true|false|") && fee.matches(transfer.isEmpty() ? "true|false|" : "true|false");
+        return isValid
                 ? Optional.empty()
                 : Optional.of(REVERSE_TRANSFER + " and " + REFUND_APPLICATION_FEE
-                        + " must be set together, each to true or false");
+                        + " must each be true or false, and the first needs the second");
     }
 
-    static boolean isConfigured(ProviderSettings settings) {
-        return !settings.get(REVERSE_TRANSFER).isEmpty();
+    /** Whether the settings say who bears a refund of such a payment. */
+    static boolean isConfiguredFor(ProviderSettings settings, Split payment) {
+        return payment == Split.NONE
+                || payment == Split.FEE
+                || !settings.get(REVERSE_TRANSFER).isEmpty();
     }
 
-    /** Which of the payment's seller transfer and platform fee a refund reverses. Stripe refuses to reverse one that does not exist. */
+    /** Which of the payment's seller transfer and platform fee a refund reverses. Stripe refuses to reverse one that does not
+     * exist, and a destination charge's fee without its transfer. */
     static Split partsToReverse(ProviderSettings settings, Split payment) {
+        if (payment == Split.FEE) {
+            return settings.get(REFUND_APPLICATION_FEE).equals("true") ? Split.FEE : Split.NONE;
+        }
         if (payment == Split.NONE || !settings.get(REVERSE_TRANSFER).equals("true")) {
             return Split.NONE;
         }

@@ -45,9 +45,30 @@ final class StripeGateway extends HttpGateway {
     }
 
     @Override
+    public boolean supportsSellers() {
+        return true;
+    }
+
+    @Override
+    public void requireSeller(String seller) {
+        if (!StripeRequest.SELLER_ID.matcher(seller).matches()) {
+            throw new IllegalArgumentException(
+                    "seller must be the id of a connected account at Stripe (acct_…), or be left out");
+        }
+        if (account().startsWith(seller + "/")) {
+            throw new IllegalArgumentException("seller is the platform's own account; leave it out");
+        }
+    }
+
+    @Override
     public FoundPayment findPayment(String id) throws PaymentReadException {
+        return findPayment(id, null);
+    }
+
+    @Override
+    public FoundPayment findPayment(String id, @Nullable String seller) throws PaymentReadException {
         requirePaymentId(id);
-        return StripePayments.findPayment(id, this::get);
+        return StripePayments.findPayment(id, seller, path -> get(path, seller));
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Stripe cannot express. */
@@ -73,7 +94,7 @@ final class StripeGateway extends HttpGateway {
     @Override
     public ProviderResult send(SendRequest send) {
         StripeRequest stored = StripeRequest.parse(storedRequest(send));
-        HttpRequest.Builder post = request(REFUNDS_PATH, stored.version())
+        HttpRequest.Builder post = request(REFUNDS_PATH, stored.version(), stored.seller())
                 .header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8")
                 .header("Idempotency-Key", send.providerKey().value());
         return StripeReplies.sendResult(
@@ -88,14 +109,14 @@ final class StripeGateway extends HttpGateway {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id before it goes into a URL, because an operator may have typed it.
                 yield StripeBody.ID_PATTERN.matcher(id).matches()
-                        ? StripeReplies.lookUpByIdResult(send, get(REFUNDS_PATH + "/" + id))
+                        ? StripeReplies.lookUpByIdResult(send, get(REFUNDS_PATH + "/" + id, send.seller()))
                         : new ProviderResult(new ProviderOutcome.Unknown("provider_refund_id_malformed"), null);
             }
             // Our idempotency key is only metadata, by which Stripe cannot filter refunds, so list the payment's
             // refunds.
             case MERCHANT_REFERENCE, LIST_BY_PAYMENT -> {
                 requirePaymentId(send.providerPaymentId());
-                yield StripePayments.lookUp(send, contract().lookup().maxRequests(), this::get);
+                yield StripePayments.lookUp(send, contract().lookup().maxRequests(), path -> get(path, send.seller()));
             }
         };
     }
@@ -103,10 +124,10 @@ final class StripeGateway extends HttpGateway {
     @Override
     public PaymentResult readPayment(PaymentQuery query) {
         requirePaymentId(query.providerPaymentId());
-        PaymentResult result = StripePayments.read(query, contract().lookup().maxRequests(), this::get);
+        PaymentResult result =
+                StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller()));
         if (result.read() instanceof PaymentRead.Described shown
-                && shown.split() != Split.NONE
-                && !ConnectSettings.isConfigured(settings)) {
+                && !ConnectSettings.isConfiguredFor(settings, shown.split())) {
             var undecided = new PaymentRead.Described(
                     shown.captured(),
                     ConnectSettings.NOT_CONFIGURED_MESSAGE,
@@ -122,28 +143,38 @@ final class StripeGateway extends HttpGateway {
 
     @Override
     public ProviderResult find(String providerRefundId) {
+        return findRefund(providerRefundId, null);
+    }
+
+    @Override
+    public ProviderResult find(String providerRefundId, PaymentQuery presumedPayment) {
+        return findRefund(providerRefundId, presumedPayment.seller());
+    }
+
+    private ProviderResult findRefund(String providerRefundId, @Nullable String seller) {
         return StripeBody.ID_PATTERN.matcher(providerRefundId).matches()
                 ? StripePayments.findRefund(
-                        providerRefundId, contract().lookup().maxRequests(), this::get)
+                        providerRefundId, seller, contract().lookup().maxRequests(), path -> get(path, seller))
                 : new ProviderResult(new ProviderOutcome.NotFound("no id of Stripe's"), null);
     }
 
     @Override
     public @Nullable Money balance(String currency) {
-        return get("/v1/balance") instanceof HttpResult.Replied reply && reply.status() == 200
+        return get("/v1/balance", null) instanceof HttpResult.Replied reply && reply.status() == 200
                 ? StripeBody.parse(reply.body()).availableBalance(currency)
                 : null;
     }
 
-    private HttpResult get(String path) {
-        return http.exchange(request(path, StripeRequest.API_VERSION), "GET", new byte[0]);
+    private HttpResult get(String path, @Nullable String seller) {
+        return http.exchange(request(path, StripeRequest.API_VERSION, seller), "GET", new byte[0]);
     }
 
-    private HttpRequest.Builder request(String path, String version) {
-        return settings.request(path)
+    private HttpRequest.Builder request(String path, String version, @Nullable String seller) {
+        HttpRequest.Builder request = settings.request(path)
                 .header("Authorization", "Bearer " + settings.get("api-key"))
                 .header("Stripe-Version", version)
                 .header("Accept", "application/json")
                 .header("User-Agent", "refund-fence");
+        return seller == null ? request : request.header("Stripe-Account", seller);
     }
 }

@@ -51,6 +51,7 @@ final class StripePayments {
     private static final int MAX_PAGE_SIZE = 100;
 
     private final String paymentId;
+    private final @Nullable String seller;
     private final Function<String, HttpResult> get;
     private final int maxPages;
     private final List<StripeBody> listedRefunds = new ArrayList<>();
@@ -67,7 +68,8 @@ final class StripePayments {
         UNDETERMINED
     }
 
-    private StripePayments(String paymentId, Function<String, HttpResult> get, int maxPages) {
+    private StripePayments(String paymentId, @Nullable String seller, Function<String, HttpResult> get, int maxPages) {
+        this.seller = seller;
         this.paymentId = paymentId;
         this.get = get;
         this.maxPages = maxPages;
@@ -79,7 +81,7 @@ final class StripePayments {
      * read a second time. {@code get} requests a path, and {@code maxPages} limits the list of refunds.
      */
     static PaymentResult read(PaymentQuery query, int maxPages, Function<String, HttpResult> get) {
-        StripePayments payment = new StripePayments(query.providerPaymentId(), get, maxPages);
+        StripePayments payment = new StripePayments(query.providerPaymentId(), query.seller(), get, maxPages);
         PaymentRead read;
         try {
             read = payment.read(query);
@@ -90,8 +92,9 @@ final class StripePayments {
     }
 
     /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a second if anything is refunded. */
-    static FoundPayment findPayment(String id, Function<String, HttpResult> get) throws PaymentReadException {
-        StripePayments payment = new StripePayments(id, get, 1);
+    static FoundPayment findPayment(String id, @Nullable String seller, Function<String, HttpResult> get)
+            throws PaymentReadException {
+        StripePayments payment = new StripePayments(id, seller, get, 1);
         StripeBody found = payment.fetchChargeOrIntent();
         if (!payment.isChargeOfIntent(found)) {
             return payment.toFoundPayment(id, found);
@@ -137,7 +140,8 @@ final class StripePayments {
      * Looks up a refund by Stripe's id, whoever made it. The id must be valid. If its payment had to be read, to check that the refund is
      * not just the release of an uncaptured amount, the result also has that payment's refunded total.
      */
-    static ProviderResult findRefund(String id, int maxPages, Function<String, HttpResult> get) {
+    static ProviderResult findRefund(
+            String id, @Nullable String seller, int maxPages, Function<String, HttpResult> get) {
         HttpResult http = get.apply(StripeGateway.REFUNDS_PATH + "/" + id);
         ProviderResult result = StripeReplies.findResult(id, http);
         if (result.reports().isEmpty() || !(http instanceof Replied reply)) {
@@ -145,7 +149,7 @@ final class StripePayments {
         }
         StripeRefund refund =
                 Objects.requireNonNull(StripeBody.parse(reply.body()).parseRefund());
-        StripePayments payment = new StripePayments(refund.paymentId(), get, maxPages);
+        StripePayments payment = new StripePayments(refund.paymentId(), seller, get, maxPages);
         return switch (payment.fetchKindOf(refund, false)) {
             case REFUND ->
                 payment.refundedTotalHint == null
@@ -175,7 +179,7 @@ final class StripePayments {
             replies.add(get.apply(path));
             return replies.getLast();
         };
-        StripePayments payment = new StripePayments(send.providerPaymentId(), limited, maxRequests);
+        StripePayments payment = new StripePayments(send.providerPaymentId(), send.seller(), limited, maxRequests);
         ProviderResult result =
                 StripeReplies.searchRefundList(send, maxRequests, last -> limited.apply(payment.refundsPagePath(last)));
         if (result.reports().isEmpty() || !(replies.getLast() instanceof Replied reply)) {
@@ -266,16 +270,18 @@ final class StripePayments {
         };
     }
 
-    private static Split splitOf(StripeBody payment, StripeBody charge) {
+    private Split splitOf(StripeBody payment, StripeBody charge) {
+        // Take the fee from the charge and not the intent, because a capture may have changed it.
+        Long fee = charge.nonNegativeNumber("application_fee_amount");
+        boolean hasFee = fee != null && fee > 0;
         // A charge that was made with the old parameter "destination" may name only its transfer.
         if (payment.idIn("transfer_data", "destination").isEmpty()
                 && charge.idIn("transfer_data", "destination").isEmpty()
                 && charge.idIn("transfer").isEmpty()) {
-            return Split.NONE;
+            // The fee of a merchant's own charge went to another platform, so we cannot give it back.
+            return hasFee && seller != null ? Split.FEE : Split.NONE;
         }
-        // Take the fee from the charge and not the intent, because a capture may have changed it.
-        Long fee = charge.nonNegativeNumber("application_fee_amount");
-        return fee == null || fee == 0 ? Split.TRANSFER : Split.TRANSFER_AND_FEE;
+        return hasFee ? Split.TRANSFER_AND_FEE : Split.TRANSFER;
     }
 
     /**
@@ -552,9 +558,12 @@ final class StripePayments {
                 PaymentReadException.requireOkBody(get.apply(path), reply -> readFailure(reply, resources)));
     }
 
-    private static @Nullable NotSent readFailure(Replied reply, String resources) {
+    private @Nullable NotSent readFailure(Replied reply, String resources) {
         StripeBody body = StripeBody.parse(reply.body());
         int status = StripeReplies.hasStripeErrorType(body) ? reply.status() : 0;
+        if (seller != null && StripeReplies.deniesAccessToSeller(reply, body)) {
+            return StripeReplies.sellerDisconnected(seller);
+        }
         if (status == 401) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);
         }
@@ -567,7 +576,9 @@ final class StripePayments {
         if (status == 404 && body.string("error", "code").equals("resource_missing")) {
             return new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
-                    "Stripe does not know the payment; its id is wrong, or the API key is of another account",
+                    seller == null
+                            ? "Stripe does not know the payment; its id is wrong, the API key is of another account, or it is a direct charge and needs its seller"
+                            : "Stripe does not know the payment at seller " + seller + "; correct the seller or the id",
                     null);
         }
         return null;

@@ -70,6 +70,11 @@ public final class StripeProvider extends BuiltInProvider {
     }
 
     @Override
+    public String dashboardUrl(ProviderSettings settings, String seller) {
+        return "https://dashboard.stripe.com/" + seller + (isTest(settings) ? "/test" : "") + "/payments/{payment}";
+    }
+
+    @Override
     public boolean isTest(ProviderSettings settings) {
         return settings.get("api-key").matches("[sr]k_test_.*");
     }

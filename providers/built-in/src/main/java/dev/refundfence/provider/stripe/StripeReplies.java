@@ -180,6 +180,10 @@ final class StripeReplies {
 
     private ProviderOutcome outcome(Replied reply, StripeBody body) {
         String code = StripeRefusals.errorCode(body);
+        String seller = send.seller();
+        if (seller != null && deniesAccessToSeller(reply, body)) {
+            return sellerDisconnected(seller);
+        }
         return switch (reply.status()) {
             case 200, 201 -> {
                 StripeRefund refund = body.parseRefund();
@@ -206,6 +210,24 @@ final class StripeReplies {
             }
             default -> unknownOutcome(reply, code);
         };
+    }
+
+    /**
+     * Whether this reply to a seller's request is about that seller alone. Stripe says {@code account_invalid} if the seller has
+     * disconnected or does not exist. Any other 403 counts too, because a seller may have given the platform too few permissions.
+     */
+    static boolean deniesAccessToSeller(Replied reply, StripeBody body) {
+        return hasStripeErrorType(body)
+                && (reply.status() == 403
+                        || (reply.status() == 401
+                                && StripeRefusals.errorCode(body).equals("account_invalid")));
+    }
+
+    static NotSent sellerDisconnected(String seller) {
+        return new NotSent(
+                StopReason.SELLER_DISCONNECTED,
+                "seller_disconnected: Stripe gives the API key no access to " + seller,
+                null);
     }
 
     /** A lock time-out is also a 429, but is about one payment. Older API versions report a rate limit as 400. */
@@ -236,6 +258,8 @@ final class StripeReplies {
         private static final Pattern UNKNOWN_OUTCOME_CODES =
                 Pattern.compile("idempotency_.*|.*timeout|processing_error");
 
+        // Our code for a destination charge whose seller lacks the money to give the transfer back.
+        private static final String SELLER_BALANCE_CODE = "seller_balance_insufficient";
         private static final Pattern LOW_BALANCE_CODES =
                 Pattern.compile("insufficient_(balance|funds).*|balance_insufficient");
 
@@ -259,6 +283,7 @@ final class StripeReplies {
         // message, so a match never decides whether Stripe refused, only the refusal's code and whether the refund goes
         // to manual review.
         private static final List<Map.Entry<String, String>> CODES_BY_MESSAGE = List.of(
+                Map.entry("sufficient funds in their stripe balance", SELLER_BALANCE_CODE),
                 Map.entry("insufficient", "insufficient_balance"),
                 Map.entry("api version", "parameter_invalid"),
                 Map.entry("your account", "account_restricted"),
@@ -307,6 +332,10 @@ final class StripeReplies {
         }
 
         private static @Nullable ReviewReason reviewReason(String code, StripeBody body) {
+            // Whatever its code, so that one seller's balance is never taken for the platform's.
+            if (codeFromMessage(body).equals(SELLER_BALANCE_CODE)) {
+                return ReviewReason.SELLER_BALANCE_LOW;
+            }
             if (LOW_BALANCE_CODES.matcher(code).matches()) {
                 return ReviewReason.INSUFFICIENT_BALANCE;
             }

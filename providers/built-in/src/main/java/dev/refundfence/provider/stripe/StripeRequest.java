@@ -6,17 +6,19 @@ import dev.refundfence.provider.SendRequest;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A refund request: the API version and the form body. Both are stored before the first send and reused for a resend, even after an upgrade
+ * A refund request: the API version, the seller if there is one, and the form body. All are stored before the first send and reused for a resend, even after an upgrade
  * of ours, because Stripe rejects different parameters under the same idempotency key.
  */
-record StripeRequest(String version, String form) {
+record StripeRequest(String version, @Nullable String seller, String form) {
 
     /** The version of Stripe's API whose replies we read. A test checks that Stripe's own library has the same. */
     static final String API_VERSION = "2026-07-29.dahlia";
@@ -35,10 +37,12 @@ record StripeRequest(String version, String form) {
     private static final Set<String> FORWARDED_REASONS = Set.of("duplicate", "requested_by_customer");
 
     private static final Pattern PAYMENT_ID = Pattern.compile("(pi|ch|py)_[A-Za-z0-9_]{1,250}");
+    static final Pattern SELLER_ID = Pattern.compile("acct_[A-Za-z0-9_]{1,123}");
     private static final String VERSION_HEADER = "Stripe-Version: ";
+    private static final String SELLER_HEADER = "\nStripe-Account: ";
     private static final String HEADER_BODY_SEPARATOR = "\n\n";
-    private static final Pattern STORED_REQUEST_PATTERN =
-            Pattern.compile(VERSION_HEADER + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?" + HEADER_BODY_SEPARATOR + "(.*)");
+    private static final Pattern STORED_REQUEST_PATTERN = Pattern.compile(VERSION_HEADER
+            + "\\d{4}-\\d\\d-\\d\\d(?:\\.[a-z]+)?(?:" + SELLER_HEADER + "(\\w+))?" + HEADER_BODY_SEPARATOR + "(.*)");
 
     /** Always sets the amount: without one, Stripe refunds whatever is left. */
     static StripeRequest of(SendRequest send, RefundLabels labels, Split takenBack) {
@@ -55,11 +59,13 @@ record StripeRequest(String version, String form) {
                         parameter("metadata[order_number]", labels.orderNumber(MAX_METADATA_LENGTH)),
                         parameter("metadata[reason]", labels.reason(MAX_METADATA_LENGTH)),
                         parameter("reason", FORWARDED_REASONS.contains(labels.reason()) ? labels.reason() : ""),
-                        parameter("reverse_transfer", takenBack == Split.NONE ? "" : "true"),
-                        parameter("refund_application_fee", takenBack == Split.TRANSFER_AND_FEE ? "true" : ""))
+                        parameter("reverse_transfer", takenBack == Split.NONE || takenBack == Split.FEE ? "" : "true"),
+                        parameter(
+                                "refund_application_fee",
+                                takenBack == Split.TRANSFER_AND_FEE || takenBack == Split.FEE ? "true" : ""))
                 .filter(parameter -> !parameter.endsWith("="))
                 .collect(Collectors.joining("&"));
-        return new StripeRequest(API_VERSION, form);
+        return new StripeRequest(API_VERSION, send.seller(), form);
     }
 
     private static String parameter(String name, String value) {
@@ -72,14 +78,19 @@ record StripeRequest(String version, String form) {
         if (!stored.startsWith(VERSION_HEADER) || end < 0) {
             throw new IllegalArgumentException("sent_request is no request to Stripe");
         }
+        String[] headers = stored.substring(VERSION_HEADER.length(), end).split(SELLER_HEADER, 2);
         return new StripeRequest(
-                stored.substring(VERSION_HEADER.length(), end), stored.substring(end + HEADER_BODY_SEPARATOR.length()));
+                headers[0],
+                headers.length == 2 ? headers[1] : null,
+                stored.substring(end + HEADER_BODY_SEPARATOR.length()));
     }
 
-    /** Whether {@code stored} has exactly these parameters. Order and API version are ignored: our releases may differ in both. */
+    /** Whether {@code stored} has this seller and exactly these parameters. Order and API version are ignored: our releases may differ in both. */
     boolean hasSameParameters(String stored) {
         Matcher other = STORED_REQUEST_PATTERN.matcher(stored);
-        return other.matches() && parameters(other.group(1)).equals(parameters(form));
+        return other.matches()
+                && Objects.equals(other.group(1), seller)
+                && parameters(other.group(2)).equals(parameters(form));
     }
 
     private static List<String> parameters(String form) {
@@ -88,7 +99,7 @@ record StripeRequest(String version, String form) {
 
     @Override
     public String toString() {
-        return VERSION_HEADER + version + HEADER_BODY_SEPARATOR + form;
+        return VERSION_HEADER + version + (seller == null ? "" : SELLER_HEADER + seller) + HEADER_BODY_SEPARATOR + form;
     }
 
     /**

@@ -37,7 +37,7 @@ final class StripeWebhooks implements WebhookReader {
     private final Clock clock;
 
     /**
-     * Accepts any of these secrets: one per endpoint, two during a rotation. Ignores the events of another account or mode than
+     * Accepts any of these secrets: one per endpoint, two during a rotation. Ignores the events of another mode than
      * {@code account}, such as {@code acct_1/live}. Throws {@link IllegalArgumentException} for a malformed secret, without quoting it.
      */
     StripeWebhooks(String account, List<String> secrets) {
@@ -100,9 +100,27 @@ final class StripeWebhooks implements WebhookReader {
 
         static WebhookMessage read(String account, String text) {
             StripeBody event = StripeBody.parse(text);
-            if (isOfAnotherAccount(event, account)) {
+            // A live Connect endpoint also gets test events, whose objects our API key cannot read.
+            Boolean live = event.booleanField("livemode");
+            if (live != null && !account.endsWith(live ? "/live" : "/test")) {
                 return new WebhookMessage.Ignored();
             }
+            WebhookMessage message = parse(event, text);
+            String seller = accountOf(event);
+            if (seller.isEmpty() || account.startsWith(seller + "/")) {
+                return message;
+            }
+            List<String> paymentIds = message instanceof WebhookMessage.CaptureChanged changed
+                    ? changed.providerPaymentIds()
+                    : event.eventObject().paymentIds();
+            // A thin event names no payment. Kept as an orphan, one seller's refund would hold up the sends of all
+            // others.
+            return message instanceof WebhookMessage.Ignored || paymentIds.isEmpty()
+                    ? new WebhookMessage.Ignored()
+                    : new WebhookMessage.OfSeller(seller, paymentIds, message);
+        }
+
+        private static WebhookMessage parse(StripeBody event, String text) {
             String id = event.string("id").isEmpty() ? Sha256.hex(text) : event.string("id");
             String type = event.string("type").replaceFirst("^v1\\.", "");
             StripeBody object = event.eventObject();
@@ -150,13 +168,12 @@ final class StripeWebhooks implements WebhookReader {
                     : new WebhookMessage.Hinted(new PaymentHint(object.paymentIds(), null));
         }
 
-        // A Stripe Connect endpoint also gets the events of sellers' accounts and of the other mode (test or live). Our
-        // API key cannot read the objects in those events.
-        private static boolean isOfAnotherAccount(StripeBody event, String account) {
-            String named = event.string("account");
-            Boolean live = event.booleanField("livemode");
-            return (!named.isEmpty() && !account.startsWith(named + "/"))
-                    || (live != null && !account.endsWith(live ? "/live" : "/test"));
+        /** Empty if the event names none. A thin event has its account at the end of a path, such as {@code acct_1/acct_2}. */
+        private static String accountOf(StripeBody event) {
+            String context = event.string("context");
+            return event.string("account").isEmpty()
+                    ? context.substring(context.lastIndexOf('/') + 1)
+                    : event.string("account");
         }
 
         private static boolean isId(String text) {

@@ -8,6 +8,7 @@ import dev.refundfence.fake.FakeMollie;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -173,10 +174,11 @@ class MollieTest {
         List<String> asked = new CopyOnWriteArrayList<>();
         mollie.observeRequestsAndReplies((request, reply) -> asked.add(request.path()));
 
-        assertThat(account.gateway().find("re_0", "tr_1").reports()).hasSize(1);
+        assertThat(account.gateway().find("re_0", query("tr_1")).reports()).hasSize(1);
         assertThat(asked).containsExactly("/v2/payments/tr_1/refunds/re_0");
-        assertThat(account.gateway().find("re_0", "tr_2").reports()).hasSize(1);
-        assertThat(account.gateway().find("re_9", "tr_1").outcome()).isInstanceOf(ProviderOutcome.NotFound.class);
+        assertThat(account.gateway().find("re_0", query("tr_2")).reports()).hasSize(1);
+        assertThat(account.gateway().find("re_9", query("tr_1")).outcome())
+                .isInstanceOf(ProviderOutcome.NotFound.class);
     }
 
     @Test
@@ -245,5 +247,9 @@ class MollieTest {
 
     private WebhookMessage hear(String event) {
         return account.readWebhook(mollie.signedWebhook(event).headers(), event).getFirst();
+    }
+
+    private static PaymentQuery query(String payment) {
+        return new PaymentQuery("mollie", "default", payment, new Money(0, "EUR"), null, null);
     }
 }

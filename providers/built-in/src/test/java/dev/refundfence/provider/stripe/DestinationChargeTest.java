@@ -42,6 +42,7 @@ class DestinationChargeTest {
         "pi_fee, true, true, true, true",
         "pi_fee, true, false, true, false",
         "pi_fee, false, false, false, false",
+        "pi_fee, false, true, false, false",
         "pi_nofee, true, true, true, false",
         "pi_plain, true, false, false, false",
         "pi_plain, true, true, false, false"
@@ -77,7 +78,7 @@ class DestinationChargeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, ''", "'', false", "yes, true", "false, true"})
+    @CsvSource({"true, ''", "'', no", "yes, true"})
     void half_a_decision_stops_the_start(String transfer, String fee) {
         assertThat(new StripeProvider().validate(account(transfer, fee).settings()))
                 .singleElement()

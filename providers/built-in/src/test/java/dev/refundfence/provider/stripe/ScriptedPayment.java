@@ -55,7 +55,7 @@ abstract class ScriptedPayment {
     /** Finds the entry of the first body, and must use every body. Null if it is no refund. */
     Status found(String... bodies) {
         ProviderResult result =
-                StripePayments.findRefund(StripeBody.parse(bodies[0]).string("id"), 2, answering(bodies));
+                StripePayments.findRefund(StripeBody.parse(bodies[0]).string("id"), null, 2, answering(bodies));
         assertThat(asked).hasSameSizeAs(bodies);
         return result.outcome() instanceof ProviderOutcome.Declined
                         || (result.reports().isEmpty() && result.outcome() instanceof ProviderOutcome.Failed)

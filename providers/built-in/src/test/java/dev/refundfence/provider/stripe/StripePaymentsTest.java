@@ -57,7 +57,7 @@ class StripePaymentsTest extends ScriptedPayment {
 
         assertThat(shown(StripePayments.read(query, 2, answering(charge))).capture())
                 .isEqualTo(capture);
-        assertThat(StripePayments.findPayment("py_1", answering(charge))
+        assertThat(StripePayments.findPayment("py_1", null, answering(charge))
                         .captured()
                         .minor())
                 .isEqualTo(minor);
@@ -243,7 +243,7 @@ class StripePaymentsTest extends ScriptedPayment {
             bodies.subList(0, answered).forEach(body -> replies.add(new Replied(200, Map.of(), body)));
             replies.add(new Replied(500, Map.of(), error("api_error", "", "")));
 
-            ProviderResult result = StripePayments.findRefund("re_1000", 2, answering(replies));
+            ProviderResult result = StripePayments.findRefund("re_1000", null, 2, answering(replies));
 
             assertThat(asked).hasSameSizeAs(replies);
             assertThat(result.outcome()).isInstanceOf(ProviderOutcome.Unknown.class);
@@ -253,7 +253,8 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_look_up_that_asks_for_the_payment_passes_its_total_on() {
-        ProviderResult result = StripePayments.findRefund("re_5", 2, answering(byHand("5"), intent(10000, 5, false)));
+        ProviderResult result =
+                StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(10000, 5, false)));
 
         assertThat(result.reports().getFirst().reply().hint().refunded().minor())
                 .isEqualTo(5);
@@ -261,7 +262,8 @@ class StripePaymentsTest extends ScriptedPayment {
 
     @Test
     void a_look_up_that_sees_a_dispute_asks_for_a_read() {
-        ProviderResult result = StripePayments.findRefund("re_5", 2, answering(byHand("5"), intent(9000, 5, true)));
+        ProviderResult result =
+                StripePayments.findRefund("re_5", null, 2, answering(byHand("5"), intent(9000, 5, true)));
 
         assertThat(result.reports().getFirst().reply().hint().refunded().minor())
                 .isZero();

@@ -133,10 +133,11 @@ class StripeWebhooksTest {
     @CsvSource(delimiter = '|', textBlock = """
             "livemode":false                         | Authentic | Disputed
             "livemode":false,"account":"acct_1"      | Authentic | Disputed
-            "livemode":false,"account":"acct_seller" | Ignored   | Ignored
+            "livemode":false,"account":"acct_seller" | OfSeller  | OfSeller
+            "livemode":true,"account":"acct_seller"  | Ignored   | Ignored
             "livemode":true                          | Ignored   | Ignored
             """)
-    void an_event_of_another_account_or_mode_is_ignored(String fields, String ofRefund, String ofDispute) {
+    void an_event_names_its_seller_and_is_ignored_in_another_mode(String fields, String ofRefund, String ofDispute) {
         assertThat(List.of(
                         body("refund.created", refund("succeeded")),
                         body("charge.dispute.created", "{\"id\":\"dp_1\",\"payment_intent\":\"pi_1\"}")))

@@ -1,0 +1,352 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.fake.FakeProvider.Fault;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.provider.stripe.StripeProvider;
+import dev.refundfence.provider.testkit.TestAccount;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Stripe's real adapter and its fake, with direct charges. The club has pi_1 to pi_8, and the band pi_9 to pi_14. */
+@Tag("service")
+class SellersTest {
+
+    private static final String CLUB = "acct_club";
+    private static final String BAND = "acct_band";
+    private static final Money CAPTURED = new Money(10_000, "EUR");
+
+    @AutoClose
+    private final FakeStripe stripe = new FakeStripe();
+
+    @AutoClose
+    private final BatchFixture fixture = new BatchFixture();
+
+    private final StoreFixture store = fixture.store;
+    private final ProviderGateway gateway = new TestAccount(
+                    new StripeProvider(),
+                    stripe.address(),
+                    Map.of("api-key", "sk_test_fake", "reverse-transfer", "true", "refund-application-fee", "true"))
+            .gateway();
+    private final Registrations registrations =
+            new Registrations(store.transactions, new Providers(Map.of(LEDGER, gateway)));
+    private final LowBalances lowBalances = new LowBalances(store.transactions);
+
+    SellersTest() throws IOException {
+        fixture.providers = new Providers(Map.of(LEDGER, gateway));
+        // The rules reckon with short time-outs, so that no call could outlast the fixture's lease.
+        Duration second = Duration.ofSeconds(1);
+        fixture.sendTo(gateway, gateway.contract().with(new ProviderContract.HttpLimits(second, second, 1)));
+        IntStream.rangeClosed(1, 14).forEach(n -> stripe.captureDirectCharge(sellerOf(n), "pi_" + n, 10_000, "EUR", 0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "acct_band, seller: acct_band has no payment",
+        "acct_typo, seller: acct_typo is not connected",
+        "club, seller must be the id of a connected account"
+    })
+    void a_wrong_seller_is_refused_with_the_field_and_the_fix(String seller, String message) {
+        assertThat(refusal(registrations.register(payment(1, seller)))).startsWith(message);
+        assertThat(store.payments.find(SHOP, "order-1")).isEmpty();
+    }
+
+    @Test
+    void a_provider_without_sellers_refuses_one() {
+        var withoutSellers = new Registrations(store.transactions, fixture.provider.alone());
+
+        assertThat(refusal(withoutSellers.register(payment(1, CLUB))))
+                .isEqualTo("seller: ledger has no sellers; leave the field out");
+    }
+
+    @Test
+    void a_wrong_seller_that_passes_in_an_outage_pays_nothing_and_its_correction_frees_the_refund() {
+        stripe.failAtGateway(request -> true);
+        assertThat(ask(1, BAND)).isInstanceOf(AcceptAnswer.Accepted.class);
+        stripe.failAtGateway(request -> false);
+        fixture.runAndSend();
+        assertThat(store.rows.job(job(1)).getPendingReason()).contains("correct the seller");
+
+        assertThat(registrations.correct(payment(1, CLUB))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        fixture.runAndSend();
+
+        assertThat(stripe.paidOrPendingAmounts("pi_1")).containsExactly(1_500L);
+        assertThat(ask(1, BAND))
+                .as("a late repeat of the first request")
+                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+    }
+
+    @Test
+    void a_key_and_a_sent_payment_keep_their_seller() {
+        stripe.simulateLowBalance("pi_1");
+        ask(1, CLUB);
+        fixture.runAndSend();
+
+        assertThat(ask(1, CLUB)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(ask(1, BAND)).isInstanceOf(AcceptAnswer.Conflict.class);
+        assertThat(refusal(registrations.register(payment(1, null))))
+                .startsWith("seller: the payment is registered with acct_club");
+        assertThat(refusal(registrations.correct(payment(1, null))))
+                .startsWith("seller: a refund of this payment was sent");
+    }
+
+    @Test
+    void an_approval_covers_the_seller_and_one_without_a_seller_is_as_it_always_was() {
+        ask(1, null);
+        var refund = store.rows.job(job(1));
+        String without = Holds.approvalDigest(refund, store.rows.paymentOf(job(1)));
+
+        registrations.correct(payment(1, CLUB));
+
+        assertThat(without)
+                .isEqualTo(Sha256.hex(
+                        String.join("\0", "shop", "k-1", "order-1", LEDGER, ACCOUNT, "pi_1", "1500", "EUR")));
+        assertThat(Holds.approvalDigest(refund, store.rows.paymentOf(job(1)))).isNotEqualTo(without);
+    }
+
+    @Test
+    void earlier_refunds_are_verified_in_the_sellers_account() {
+        stripe.refundInDashboard("pi_1", 3_000);
+        var earlier = new EarlierRefund(3_000, null, stripe.refundIds("pi_1").getFirst(), null);
+
+        registrations.register(
+                new ValidPaymentRequest(SHOP, "order-1", payment(1, CLUB).providerRef(), CAPTURED, List.of(earlier)));
+
+        assertThat(store.payments.find(SHOP, "order-1").orElseThrow().refundableMinor())
+                .isEqualTo(7_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"disconnects", "has its refunds queued", "has its refunds refused"})
+    void a_seller_in_trouble_stops_no_other_line_of_a_batch_and_goes_on_afterwards(String trouble) {
+        long batch = fixture.approved(lines());
+        switch (trouble) {
+            case "disconnects" -> stripe.disconnect(CLUB);
+            case "has its refunds queued" -> stripe.emptySellerBalance(CLUB);
+            default -> IntStream.rangeClosed(1, 8).forEach(n -> stripe.simulateLowBalance("pi_" + n));
+        }
+
+        fixture.runAndSend();
+
+        assertThat(fixture.lines(batch)).extracting(LineResult::outcome).satisfies(outcomes -> {
+            assertThat(outcomes.subList(0, 8)).allMatch(LineResult.Outcome.NEEDS_PERSON::equals);
+            assertThat(outcomes.subList(8, 14)).allMatch(LineResult.Outcome.PAID::equals);
+        });
+        assertThat(fixture.batch(batch).state()).isEqualTo(BatchState.RUNNING);
+        assertThat(fixture.controls.get(LEDGER).sendsPaused()).isFalse();
+        assertThat(new WorkList(store.transactions).totals())
+                .extracting(WorkList.Total::cause, WorkList.Total::count)
+                .containsExactly(
+                        tuple(trouble.equals("disconnects") ? "seller_disconnected" : "seller_balance_low", 8));
+
+        stripe.reconnect(CLUB);
+        stripe.topUpSeller(CLUB);
+        reportTopUp();
+        makeAllDue();
+        assertThat(fixture.batch(batch).state()).isEqualTo(BatchState.FINISHED);
+        IntStream.rangeClosed(1, 14)
+                .forEach(n -> assertThat(stripe.paidOrPendingAmounts("pi_" + n)).containsExactly(1_500L));
+    }
+
+    @Test
+    void a_check_refuses_a_disconnected_sellers_lines_without_waiting_and_shows_no_balance_of_the_platform() {
+        stripe.showBalance(1, "EUR");
+        stripe.disconnect(CLUB);
+
+        long batch = fixture.checked(BatchFixture.CALLER, lines());
+
+        assertThat(fixture.lines(batch))
+                .filteredOn(line -> line.verdict().isPayable())
+                .hasSize(6);
+        assertThat(store.transactions.<List<BatchReports.Total>>read(
+                        sql -> BatchRows.totals(BatchRows.lock(sql, batch))))
+                .singleElement()
+                .extracting(BatchReports.Total::balanceMinor)
+                .isNull();
+    }
+
+    @Test
+    void a_line_is_refused_if_its_payments_seller_was_corrected_after_the_check() {
+        registrations.register(payment(1, CLUB));
+        long batch = fixture.approved(lines().subList(0, 1));
+        registrations.correct(payment(1, null));
+
+        fixture.runAndSend();
+
+        assertThat(fixture.lines(batch)).extracting(LineResult::outcome).containsExactly(LineResult.Outcome.REFUSED);
+    }
+
+    @Test
+    void an_unanswered_send_stays_open_while_its_seller_is_disconnected() {
+        ask(1, CLUB);
+        stripe.injectFaults("pi_1", Fault.REPLY_IS_LOST);
+        fixture.runAndSend();
+        stripe.disconnect(CLUB);
+
+        makeAllDue();
+
+        assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("seller_disconnected");
+        assertThat(store.cancels.cancel(BatchFixture.key("k-1"))).isInstanceOf(CancelAnswer.AlreadyBegun.class);
+        stripe.reconnect(CLUB);
+        makeAllDue();
+        assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(stripe.paidOrPendingAmounts("pi_1")).containsExactly(1_500L);
+    }
+
+    @Test
+    void a_destination_charge_waits_for_the_balance_of_its_seller() {
+        stripe.captureDestinationCharge("pi_20", 10_000, "EUR", 0);
+        stripe.emptySellerBalance(FakeStripe.DESTINATION);
+        stripe.emptySellerBalance(CLUB);
+        ask(20, null);
+        ask(1, CLUB);
+        fixture.runAndSend();
+        assertThat(lowBalances.list())
+                .extracting(LowBalance::ofSeller, LowBalance::seller, LowBalance::missingMinor)
+                .containsExactly(tuple(true, null, 1_500L), tuple(true, CLUB, 1_500L));
+
+        stripe.topUpSeller(FakeStripe.DESTINATION);
+        reportTopUp();
+        makeAllDue();
+
+        assertThat(stripe.paidOrPendingAmounts("pi_20")).containsExactly(1_500L);
+    }
+
+    @Test
+    void a_sellers_event_counts_only_for_a_payment_that_is_registered_with_that_seller() {
+        registrations.register(payment(1, CLUB));
+        registrations.register(payment(2, null));
+
+        assertThat(List.of(isKept(CLUB, "pi_1"), isKept(BAND, "pi_1"), isKept(CLUB, "pi_2"), isKept(CLUB, "pi_3")))
+                .containsExactly(true, false, false, false);
+    }
+
+    @Test
+    void a_seller_who_copies_the_key_of_anothers_refund_changes_only_its_own_payment() {
+        ask(1, CLUB);
+        registrations.register(payment(9, BAND));
+        var copied = new ReportedRefund(
+                "re_copy", List.of("pi_9"), new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED);
+        var about = new ProviderEvent.RefundRef(store.rows.job(job(1)).getProviderKey(), "re_copy");
+
+        new EvidenceInbox(store.transactions)
+                .store(
+                        webhooks(),
+                        new ProviderEvent(
+                                "evt_1", about, send -> copied.outcome(), new Reply("succeeded", null, "{}"), copied));
+
+        assertThat(new OrphanMatcher(store.transactions).matchNext(10)).isZero();
+        assertThat(store.rows.observations(job(1))).isEmpty();
+        assertThat(store.rows.outflow("re_copy").getPaymentId()).isEqualTo("order-9");
+    }
+
+    private boolean isKept(String seller, String payment) {
+        var event = new WebhookMessage.OfSeller(
+                seller, List.of(payment), new WebhookMessage.CaptureChanged(List.of(payment)));
+        return new EvidenceInbox(store.transactions).isAboutRegisteredPayment(webhooks(), event);
+    }
+
+    private Origin webhooks() {
+        return Origin.ofWebhooks(LEDGER, ACCOUNT, gateway.contract());
+    }
+
+    private void reportTopUp() {
+        fixture.controls.reportTopUp(LEDGER, new AuditInfo("bob", "the seller has paid in"));
+        lowBalances.releaseToppedUp(100);
+    }
+
+    /** Twice, because a resend may only get Stripe's stored refusal. */
+    private void makeAllDue() {
+        for (int round = 0; round < 2; round++) {
+            store.rows.execute(
+                    "UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6), not_before = NULL WHERE state = 'ready'");
+            fixture.runAndSend();
+        }
+    }
+
+    private AcceptAnswer ask(int number, String seller) {
+        var request = new ValidRefundRequest(
+                BatchFixture.key("k-" + number),
+                "order-" + number,
+                new Money(1_500, "EUR"),
+                ValidRefundRequest.Extras.NONE,
+                payment(number, seller));
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+    }
+
+    private long job(int number) {
+        return fixture.job("k-" + number);
+    }
+
+    private static List<BatchLine.Request> lines() {
+        return IntStream.rangeClosed(1, 14)
+                .mapToObj(n -> new BatchLine.Request(
+                        new OperationKey("k-" + n),
+                        "order-" + n,
+                        1_500L,
+                        "EUR",
+                        payment(n, sellerOf(n)),
+                        null,
+                        Map.of()))
+                .toList();
+    }
+
+    private static ValidPaymentRequest payment(int number, String seller) {
+        return new ValidPaymentRequest(
+                SHOP,
+                "order-" + number,
+                new ValidPaymentRequest.ProviderRef(LEDGER, null, "pi_" + number, seller),
+                CAPTURED);
+    }
+
+    private static String sellerOf(int payment) {
+        return payment <= 8 ? CLUB : BAND;
+    }
+
+    private static String refusal(RegisterAnswer answer) {
+        return ((RegisterAnswer.Refused) answer).message();
+    }
+}
