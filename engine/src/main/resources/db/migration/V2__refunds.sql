@@ -181,3 +181,8 @@ ALTER TABLE refund_jobs ADD COLUMN without_reversal BOOLEAN NOT NULL DEFAULT FAL
 -- Replaced by erase_refund_jobs_v2.
 DROP PROCEDURE IF EXISTS erase_refund_jobs;
 /* [jooq ignore stop] */
+
+-- The seller's account at the provider that holds the payment, such as a Stripe Connect account; null for the merchant's own payment.
+-- Every call about the payment names it. It cannot change once a refund was sent.
+ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
+ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;

@@ -41,8 +41,7 @@ final class OutboxJson {
     }
 
     // In a rolling deploy, a relay of version 0.1 ignores the fields that it does not know, and would send the rest.
-    // But
-    // it cannot read a body without the field "key", and then leaves the row for a later attempt.
+    // It cannot read a refund without "key" or a payment without "provider", and leaves that row for later.
     private static boolean isUnderstoodByVersion01(NewRefund refund) {
         return refund.providerFields().isEmpty() && !refund.all() && refund.seenRefundableMinor() == null;
     }
@@ -51,7 +50,7 @@ final class OutboxJson {
         Map<String, Object> body = parseObject(json);
         return new NewPayment(
                 requiredText(body, "payment_id"),
-                requiredText(body, "provider"),
+                requiredText(body, body.containsKey("provider") ? "provider" : "provider_of_seller"),
                 (String) body.get("provider_account"),
                 requiredText(body, "provider_payment_id"),
                 body.containsKey("minor") ? parseAmount(body) : null,
@@ -59,7 +58,8 @@ final class OutboxJson {
                         ? entries.stream()
                                 .map(entry -> parseEarlierRefund((Map<?, ?>) entry))
                                 .toList()
-                        : List.of());
+                        : List.of(),
+                (String) body.get("seller"));
     }
 
     static NewRefund parseRefund(String json) {
@@ -102,9 +102,10 @@ final class OutboxJson {
 
     private static Map<String, @Nullable Object> paymentFields(NewPayment payment) {
         Map<String, @Nullable Object> body = paymentIdAndAmountFields(payment.paymentId(), payment.captured());
-        body.put("provider", payment.provider());
+        body.put(payment.seller() == null ? "provider" : "provider_of_seller", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
+        body.put("seller", payment.seller());
         body.put(
                 "earlier_refunds",
                 payment.earlierRefunds().stream()

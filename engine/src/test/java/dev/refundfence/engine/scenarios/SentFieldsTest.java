@@ -262,7 +262,7 @@ class SentFieldsTest {
 
         assertThat(sending.intake.accept(request(labels(1), REVERSAL)))
                 .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(Holds.approvalDigest(store.rows.job(job), payment))
+        assertThat(Holds.approvalDigest(store.rows.job(job), store.rows.paymentOf(job)))
                 .isEqualTo(Sha256.hex(
                         String.join("\0", "shop", payment, payment, "stripe", "acct_1/test", payment, "3000", "EUR")));
     }

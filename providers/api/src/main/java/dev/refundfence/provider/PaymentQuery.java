@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
  *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
  * @param registeredAmount the payment's amount as the calling service has registered it with us; null if unknown
+ * @param seller the seller's account that holds the payment; null for the merchant's own payment
  * @param callerFields those of the refund that is about to be sent; empty if there is none
  */
 public record PaymentQuery(
@@ -24,9 +25,10 @@ public record PaymentQuery(
         @Nullable ProviderKey key,
         @Nullable Long knownRefundedMinor,
         @Nullable Money registeredAmount,
+        @Nullable String seller,
         SendRequest.CallerFields callerFields) {
 
-    /** With empty caller fields. */
+    /** For the merchant's own payment, with empty caller fields. */
     public PaymentQuery(
             String provider,
             String account,
@@ -43,6 +45,7 @@ public record PaymentQuery(
                 key,
                 knownRefundedMinor,
                 registeredAmount,
+                null,
                 SendRequest.CallerFields.NONE);
     }
 
@@ -60,6 +63,14 @@ public record PaymentQuery(
     /** A copy for the send of a refund with these fields. */
     public PaymentQuery withCallerFields(SendRequest.CallerFields fields) {
         return new PaymentQuery(
-                provider, account, providerPaymentId, amount, key, knownRefundedMinor, registeredAmount, fields);
+                provider,
+                account,
+                providerPaymentId,
+                amount,
+                key,
+                knownRefundedMinor,
+                registeredAmount,
+                seller,
+                fields);
     }
 }

@@ -80,7 +80,7 @@ final class CallerRequests {
                 caller,
                 payment.paymentId(),
                 new ValidPaymentRequest.ProviderRef(
-                        payment.provider(), payment.providerAccount(), payment.providerPaymentId()),
+                        payment.provider(), payment.providerAccount(), payment.providerPaymentId(), payment.seller()),
                 payment.captured(),
                 payment.earlierRefunds());
     }
