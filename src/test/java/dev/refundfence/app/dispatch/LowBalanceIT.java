@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class LowBalanceIT {
 
     private static final String WAITS = "manual_review insufficient_balance";
-    private static final String FOR_SUPPORT = "once we have funded our account at the payment provider";
+    private static final String FOR_SUPPORT = "once the account at the payment provider has the money";
 
     @AutoClose
     private static final Shop SHOP = Shop.at(SharedStack.STACK, CALLER);

@@ -3,6 +3,7 @@ package dev.refundfence.app.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
@@ -77,7 +78,7 @@ class ProviderCallObserverTest {
     @Test
     void call_is_timed_once_although_one_method_calls_another() {
         assertThat(gateway.send(null, null).outcome()).isEqualTo(new Succeeded("pr-1"));
-        gateway.find("pr-1", "pay-1");
+        gateway.find("pr-1", new PaymentQuery("ledger", "default", "pay-1", new Money(1, "EUR"), null, null));
         gateway.readPayment(null, List::of);
 
         assertThat(timers())

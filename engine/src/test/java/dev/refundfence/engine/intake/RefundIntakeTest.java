@@ -197,7 +197,7 @@ class RefundIntakeTest {
                 .payment()
                 .providerRef();
         var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true, false, false);
-        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, 0, null, null);
+        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, null, 0, null, null);
 
         AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, terms, line));
 
