@@ -64,8 +64,10 @@ final class Meanings {
 
     /** Reads a payment that is registered with this amount. */
     static String ofPayment(TestAccount account, String id, Money registered) {
-        PaymentResult result =
-                account.gateway().readPayment(new PaymentQuery("", "", id, registered, null, null, registered));
+        return of(account.gateway().readPayment(new PaymentQuery("", "", id, registered, null, null, registered)));
+    }
+
+    static String of(PaymentResult result) {
         return switch (result.read()) {
             case PaymentRead.NoAnswer none ->
                 none.notSent().reason() == StopReason.PAYMENT_NOT_FOUND

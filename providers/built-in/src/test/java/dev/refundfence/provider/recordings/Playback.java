@@ -37,14 +37,18 @@ final class Playback implements AutoCloseable {
     private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private final Map<String, Reply> replies = new ConcurrentHashMap<>();
     private final Map<String, Set<String>> recordedFields = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> given = new ConcurrentHashMap<>();
     private final Map<String, Integer> understood = new TreeMap<>();
     private final List<String> unknown = new ArrayList<>();
     private final List<String> misread = new ArrayList<>();
     private final Set<String> invented = new TreeSet<>();
+    private volatile String seller = "";
 
     Playback(ProviderType type) throws IOException {
         this.type = type;
         this.fake = FakeProvider.start(type.name());
+        fake.observeRequestsAndReplies((request, reply) ->
+                note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
         server.createContext("/", this::serve);
         server.start();
     }
@@ -65,6 +69,11 @@ final class Playback implements AutoCloseable {
     /** The same for a reply that the adapter needs, and of which no recording is known. */
     void assume(String path, Object body) {
         replies.put(path, new Reply(200, body.toString(), false));
+    }
+
+    /** From now on only a request that names this seller in its header {@code Stripe-Account} gets a reply. */
+    void requireSeller(String seller) {
+        this.seller = seller;
     }
 
     /** Notes a recorded webhook, for {@link #compareFake}. */
@@ -88,15 +97,10 @@ final class Playback implements AutoCloseable {
     }
 
     /**
-     * Refunds a payment at the fake. Of a message that has recordings, the fake may give only fields that one of them has, with the
-     * same type and format of time. Returns the fake's answer to a second refund that exceeds what is left.
-     *
-     * @param documented names of fields that the provider documents, and that no recording had a cause to show
+     * Refunds a payment at the fake, and {@linkplain #compare compares} its messages. Returns the fake's answer to a second refund that
+     * exceeds what is left.
      */
     ProviderResult compareFake(String currency, String disputeStatus, String... documented) {
-        Map<String, Set<String>> given = new ConcurrentHashMap<>();
-        fake.observeRequestsAndReplies((request, reply) ->
-                note(given, replyKind(request.method(), request.path(), reply.status()), reply.body()));
         var account = new TestAccount(type, fake.address(), fake.settings());
         String payment = fake.paymentId(1);
         var captured = new Money(15_000, currency);
@@ -113,15 +117,24 @@ final class Playback implements AutoCloseable {
         account.readPayment(fake.paymentId(2), captured);
         fake.dispute(payment, disputeStatus);
         account.readPayment(payment, captured);
-        fake.events().forEach(event -> note(given, eventKind(event), event));
+        compare(documented);
+        return excess;
+    }
 
+    /**
+     * Compares all that the fake has given so far. Of a message that has recordings, it may give only fields that one of them has, with
+     * the same type and format of time.
+     *
+     * @param documented names of fields that the provider documents, and that no recording had a cause to show
+     */
+    void compare(String... documented) {
+        fake.events().forEach(event -> note(given, eventKind(event), event));
         given.keySet().retainAll(recordedFields.keySet());
         assertThat(given).as("the fake's messages that have recordings").isNotEmpty();
         given.forEach((kind, fields) -> fields.stream()
                 .filter(field -> !recordedFields.get(kind).contains(field))
                 .filter(field -> Stream.of(documented).noneMatch(name -> field.contains("/" + name)))
                 .forEach(field -> invented.add(kind + ": " + field)));
-        return excess;
     }
 
     /** Prints the score, and fails unless every message was understood and the fake has invented nothing. */
@@ -145,7 +158,10 @@ final class Playback implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
             String path = exchange.getRequestURI().getPath();
-            Reply reply = replies.getOrDefault(path, new Reply(501, "no recording", false));
+            Reply none = new Reply(501, "no recording", false);
+            boolean isForSeller = seller.isEmpty()
+                    || seller.equals(exchange.getRequestHeaders().getFirst("Stripe-Account"));
+            Reply reply = isForSeller ? replies.getOrDefault(path, none) : none;
             if (reply.isRecorded()) {
                 note(recordedFields, replyKind(exchange.getRequestMethod(), path, reply.status()), reply.body());
             }

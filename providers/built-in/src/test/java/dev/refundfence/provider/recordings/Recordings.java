@@ -26,8 +26,13 @@ final class Recordings {
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
 
-    /** A recorded request and its reply. {@code call}: the method and the path, such as {@code POST /v1/refunds}. */
-    record Exchange(String call, String request, int status, JsonNode reply) {}
+    /**
+     * A recorded request and its reply.
+     *
+     * @param call the method and the path, such as {@code POST /v1/refunds}
+     * @param seller the request's header {@code Stripe-Account}, or empty
+     */
+    record Exchange(String call, String seller, String request, int status, JsonNode reply) {}
 
     private Recordings() {}
 
@@ -82,6 +87,7 @@ final class Recordings {
                                         .asText()
                                         .replace(host, "")
                                         .replaceFirst("\\?.*", ""),
+                        each.at("/request/headers/Stripe-Account/0").asText(),
                         each.at("/request/body/string").asText(),
                         each.at("/response/status/code").asInt(),
                         json(each.at("/response/body/string").asText())))

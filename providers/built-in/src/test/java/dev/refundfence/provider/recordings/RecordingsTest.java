@@ -17,15 +17,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.LineErrors;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakePayPal;
+import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract.LookupWay;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.adyen.AdyenReport;
@@ -56,6 +68,7 @@ import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -70,6 +83,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class RecordingsTest {
 
     private static final String CASSETTES = "antiwork/gumroad/spec/support/fixtures/vcr_cassettes";
+    private static final String OPEN_FOOD =
+            "openfoodfoundation/openfoodnetwork/spec/fixtures/vcr_cassettes/Stripe-v11.1.0";
     private static final String SMASHPIG = "wikimedia/wikimedia-fundraising-SmashPig/PaymentProviders/Adyen/Tests/Data";
     private static final Money ANY_AMOUNT = new Money(100, "USD");
 
@@ -161,6 +176,163 @@ class RecordingsTest {
                     says,
                     ofPayment(account, id, stripeMoney(intent, "amount")));
         });
+    }
+
+    /** Each message is played with its seller. The fake then gets the same direct charges, and the adapter must read the same there. */
+    @Test
+    void stripeDirectCharges() throws IOException, PaymentReadException {
+        try (var playback = new Playback(new StripeProvider())) {
+            TestAccount account = playback.account(Map.of());
+            List<Path> files = new ArrayList<>(files(
+                    CASSETTES + "/StripeChargeProcessor/_refund_/full_refund/with_standard_stripe_connect_account",
+                    ".*\\.yml"));
+            files.addAll(files(OPEN_FOOD + "/Spree_Gateway_StripeSCA/_void", "refunds_the_payment\\.yml"));
+            files.addAll(files(OPEN_FOOD + "/Admin_StripeAccountsController/_status", ".*access_revoked_\\.yml"));
+            for (Path file : files) {
+                for (Exchange exchange : cassette(file, "https://api.stripe.com")) {
+                    if (exchange.status() == 403) {
+                        playUnknownSeller(playback, account, exchange);
+                    } else if (!exchange.seller().isEmpty()) {
+                        playSellersReply(playback, account, exchange);
+                    }
+                }
+            }
+            playSellersEvent(playback, account);
+            // The recorded event is about a payment intent and the fake's about a refund, so only their envelopes are
+            // compared.
+            playback.compare("provider_key", "operation_key", "data/object");
+        }
+    }
+
+    private static void playSellersReply(Playback playback, TestAccount account, Exchange exchange)
+            throws PaymentReadException {
+        JsonNode reply = exchange.reply();
+        String id = reply.path("id").asText();
+        String payment = reply.path("payment_intent").asText();
+        playback.requireSeller(exchange.seller());
+        if (id.startsWith("re_")) {
+            boolean isSend = exchange.call().startsWith("POST");
+            playback.answer(isSend ? "/v1/refunds" : "/v1/refunds/" + id, 200, reply);
+            SendRequest send = sellersRefund(
+                    account, exchange.seller(), payment, stripeMoney(reply, "amount"), isSend ? null : id);
+            playback.judge(
+                    isSend ? "seller's refund" : "seller's look-up",
+                    id,
+                    reply.path("status").asText() + " as " + id,
+                    Meanings.of(
+                            isSend
+                                    ? account.gateway().send(send)
+                                    : account.gateway().lookUp(send, LookupWay.PROVIDER_ID)));
+        } else if (id.startsWith("ch_")) {
+            playback.answer("/v1/charges/" + id, 200, reply);
+            playback.assume("/v1/refunds", stripeList(List.of()));
+            FoundPayment found = account.gateway().findPayment(id, exchange.seller());
+            playback.judge(
+                    "seller's charge",
+                    id,
+                    payment + " " + stripeMoney(reply, "amount_captured"),
+                    found.providerPaymentId() + " " + found.captured());
+        } else if (reply.has("charges")) {
+            playDirectCharge(playback, account, exchange.seller(), reply);
+        }
+    }
+
+    /** {@code intent}: of API version 2020-08-27, which has its charge in a list. We ask for it as {@code latest_charge}. */
+    private static void playDirectCharge(Playback playback, TestAccount account, String seller, JsonNode intent)
+            throws PaymentReadException {
+        String id = intent.path("id").asText();
+        JsonNode charge = intent.at("/charges/data/0");
+        Money captured = stripeMoney(intent, "amount_received");
+        long fee = charge.path("application_fee_amount").asLong();
+        String says = Meanings.payment(captured, 0) + ", split " + (fee > 0 ? "FEE" : "NONE");
+        playback.requireSeller(seller);
+        playback.answer(
+                "/v1/payment_intents/" + id, 200, intent.<ObjectNode>deepCopy().set("latest_charge", charge));
+        playback.judge("direct charge", id, says, ofDirectCharge(account, seller, id));
+
+        ((FakeStripe) playback.fake).captureDirectCharge(seller, id, captured.minor(), captured.currency(), fee);
+        TestAccount atFake = stripeAtFake(playback);
+        assertThat(ofDirectCharge(atFake, seller, id)).isEqualTo(says);
+        // Only a charge with a fee was recorded by its own id.
+        if (fee > 0) {
+            assertThat(atFake.gateway()
+                            .findPayment(FakeStripe.chargeOf(id), seller)
+                            .providerPaymentId())
+                    .isEqualTo(id);
+        }
+        String refund = atFake.gateway()
+                .send(sellersRefund(atFake, seller, id, captured, null))
+                .outcome()
+                .namedRefundId();
+        assertThat(Meanings.of(atFake.gateway()
+                        .lookUp(sellersRefund(atFake, seller, id, captured, refund), LookupWay.PROVIDER_ID)))
+                .isEqualTo("succeeded as " + refund);
+    }
+
+    /** It answered a request for the account itself, and is played as the reply to a read and to a send. */
+    private static void playUnknownSeller(Playback playback, TestAccount account, Exchange exchange) {
+        String seller = exchange.call().replaceFirst(".*/", "");
+        playback.requireSeller(seller);
+        playback.answer("/v1/payment_intents/pi_1", 403, exchange.reply());
+        playback.answer("/v1/refunds", 403, exchange.reply());
+        String says = StopReason.SELLER_DISCONNECTED + " and " + StopReason.SELLER_DISCONNECTED;
+        playback.judge("unknown seller", seller, says, whyReadAndSendStop(account, seller));
+        assertThat(whyReadAndSendStop(stripeAtFake(playback), seller)).isEqualTo(says);
+    }
+
+    /** It stands in a comment, without its signature, so the fake signs it. */
+    private static void playSellersEvent(Playback playback, TestAccount account)
+            throws IOException, PaymentReadException {
+        String php = text("robndg/BeastlyBot.Subscription/app/Webhooks/Stripe/PaymentIntentSucceeded.php");
+        JsonNode event = json(php.substring(php.lastIndexOf('{', php.indexOf("\"id\": \"evt_"))));
+        String body = event.toString();
+        String seller = event.path("account").asText();
+        List<String> payment = List.of(event.at("/data/object/id").asText());
+        playback.noteEvent(body);
+        playback.judge(
+                "seller's event",
+                event.path("id"),
+                List.of(new WebhookMessage.OfSeller(seller, payment, new WebhookMessage.CaptureChanged(payment)))
+                        .toString(),
+                account.readWebhook(playback.fake.signedWebhook(body).headers(), body)
+                        .toString());
+        playDirectCharge(playback, account, seller, event.at("/data/object"));
+    }
+
+    private static TestAccount stripeAtFake(Playback playback) {
+        return new TestAccount(new StripeProvider(), playback.fake.address(), playback.fake.settings());
+    }
+
+    private static PaymentResult readSellersPayment(TestAccount account, String seller, String id) {
+        return account.gateway()
+                .readPayment(new PaymentQuery(
+                        "", "", id, ANY_AMOUNT, null, 0L, null, seller, SendRequest.CallerFields.NONE));
+    }
+
+    private static String ofDirectCharge(TestAccount account, String seller, String id) {
+        PaymentResult result = readSellersPayment(account, seller, id);
+        return Meanings.of(result)
+                + (result.read() instanceof PaymentRead.Described shown ? ", split " + shown.split() : "");
+    }
+
+    private static String whyReadAndSendStop(TestAccount account, String seller) {
+        Object read = readSellersPayment(account, seller, "pi_1").read();
+        Object sent = account.gateway()
+                .send(sellersRefund(account, seller, "pi_1", ANY_AMOUNT, null))
+                .outcome();
+        return (read instanceof PaymentRead.NoAnswer none ? none.notSent().reason() : read) + " and "
+                + (sent instanceof NotSent notSent ? notSent.reason() : sent);
+    }
+
+    /** A payment's refunds all have the same key, so that a look-up recognises what was sent. */
+    private static SendRequest sellersRefund(
+            TestAccount account, String seller, String payment, Money amount, @Nullable String refundId) {
+        var key = new RefundKey(new Caller("shop"), new OperationKey(payment));
+        ProviderKey ours = account.settings().contract().key().keyOf(key);
+        SendRequest.CallerFields none = SendRequest.CallerFields.NONE;
+        String request = account.gateway()
+                .render(new SendRequest(key, "", ours, payment, amount, null, null, null, none, seller));
+        return new SendRequest(key, "", ours, payment, amount, refundId, request, null, none, seller);
     }
 
     private static List<JsonNode> stripeObjects(Map<String, JsonNode> objects, String type, String payment) {
