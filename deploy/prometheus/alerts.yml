@@ -96,6 +96,13 @@ groups:
           summary: "A dispute has held a refund for {{ $value | humanizeDuration }}"
           runbook: docs/how-to/runbook.md#refundheldbydispute
 
+      - alert: RefundWaitsForSeller
+        expr: max(refund_oldest_seller_wait_age_seconds) > 86400
+        labels: {severity: ticket}
+        annotations:
+          summary: "A refund has waited for its seller for {{ $value | humanizeDuration }}"
+          runbook: docs/how-to/runbook.md#refundwaitsforseller
+
       - alert: RefundSucceededAfterFailed
         expr: max(refund_review_open{reason="succeeded_after_failed"}) > 0
         labels: {severity: ticket}

@@ -79,6 +79,14 @@ tests:
       - {expr: 'count(count_over_time(ALERTS[135m]))', eval_time: 135m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="RefundsTooOld",alertstate="firing"})', eval_time: 190m, exp_samples: [{labels: '{}', value: 1}]}
 
+  # A seller has disconnected, and its refund's wait reaches a day.
+  - interval: 1m
+    input_series:
+      - {series: 'refund_oldest_seller_wait_age_seconds{instance="a"}', values: '86000+60x20'}
+    promql_expr_test:
+      - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller"})', eval_time: 5m, exp_samples: []}
+      - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller",severity="ticket"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 1}]}
+
   # A worker died, some money came back yesterday, a case was closed and a transfer was approved.
   - interval: 15s
     input_series:

@@ -77,6 +77,7 @@ class BacklogGauges {
                 "refund.jobs.open",
                 open.jobs().stream().collect(Collectors.toMap(BacklogGauges::providerAndStateTags, JobCount::count)));
         publishGauge("refund.oldest.open.age", keyedByTag("provider", open.oldestAgeSeconds()));
+        publishGauge("refund.oldest.seller.wait.age", Map.of(Tags.empty(), open.longestSellerWaitSeconds()));
         publishGauge("refund.review.open", keyedByTag("reason", withEveryReason(open.reviews())));
         publishGauge("refund.held", keyedByTag("reason", open.held()));
         publishGauge("refund.oldest.held.age", keyedByTag("reason", open.longestHoldSeconds()));

@@ -169,7 +169,7 @@ class WebhookController {
                 inbox.wakeRefundsAwaitingCapture(endpoint.origin(), changed.providerPaymentIds());
             case WebhookMessage.Ignored ignored
             when ignored.warning() != null ->
-                LOG.warn("A webhook for {} was ignored, and could not be verified: {}", provider, ignored.warning());
+                LOG.warn("A webhook for {} was ignored, and may have mattered: {}", provider, ignored.warning());
             case WebhookMessage.Ignored ignored -> LOG.debug("A webhook from {} is not about refunds", provider);
         }
     }

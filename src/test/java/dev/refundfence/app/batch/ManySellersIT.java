@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.client.Export;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
@@ -72,9 +73,18 @@ class ManySellersIT {
                     .isEqualTo(REFUNDS_EACH);
             assertThat(scene.countRefunds(batch, "waits_for = 'seller_balance_low'"))
                     .isEqualTo(REFUNDS_EACH);
-            assertThat(scene.number("SELECT changed_at = started_at OR changed_by <> 'system' FROM batches"))
+            assertThat(scene.number("SELECT changed_at = started_at OR changed_by <> '" + Transitions.SYSTEM_ACTOR
+                            + "' FROM batches"))
                     .as("never paused")
                     .isOne();
+            // The kill and the lost replies may stop calls too, but for other reasons than these.
+            assertThat(scene.number("""
+                            SELECT COUNT(*) FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id
+                            JOIN payments p ON p.caller = j.caller AND p.payment_id = j.payment_id
+                            WHERE a.stop_reason IN ('seller_disconnected', 'credentials_refused', 'paused')
+                            AND p.seller <> 'acct_organiser0'"""))
+                    .as("stopped calls of the other sellers")
+                    .isZero();
             assertThat(scene.number("SELECT COUNT(*) FROM provider_controls WHERE sends_paused"))
                     .isZero();
             assertThat(scene.number("SELECT COUNT(*) FROM refund_transitions WHERE to_state = 'manual_review'"))

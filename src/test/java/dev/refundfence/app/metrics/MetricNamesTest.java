@@ -84,6 +84,7 @@ class MetricNamesTest {
                         () -> new Backlog(
                                 List.of(jobs),
                                 Map.of("ledger", 120L),
+                                0,
                                 Map.of(),
                                 Map.of("approval", 0L),
                                 Map.of("approval", 0L),

@@ -28,7 +28,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 @Tag("batches")
 class IdleSellersIT {
     private static final int SELLERS = Integer.getInteger("sellers.count", 10_000);
-    private static final int HEARTBEATS = Integer.getInteger("sellers.heartbeats", 6);
+    private static final int HEARTBEATS = Integer.getInteger("sellers.heartbeats", 12);
     private static final String NUMBERS =
             "WITH RECURSIVE hundred (n) AS (SELECT 0 UNION ALL SELECT n + 1 FROM hundred WHERE n < 99)";
 
@@ -53,13 +53,18 @@ class IdleSellersIT {
             assertThat(owner.sql("UPDATE payments SET seller = CONCAT('acct_', payment_id)")
                             .update())
                     .isEqualTo(SELLERS);
+            // Whatever an instance sets up for each seller at its start must count too.
+            stack.application().kill();
+            stack.application().start();
+            countStatements(log, owner, 1);
             long withMany = countStatements(log, owner, HEARTBEATS);
 
             System.out.printf(
                     "statements in %d heartbeats: %d with one seller, %d with %d%n",
                     HEARTBEATS, withOne, withMany, SELLERS);
-            // The instance's timers are not in step. One statement for each seller would add thousands.
-            assertThat(withMany).isPositive().isLessThan(2 * withOne);
+            // A timer of 15 seconds runs four times in these 60, or once more or less. One statement for each seller
+            // would add thousands.
+            assertThat(withMany).isPositive().isLessThan(withOne * 3 / 2);
         }
     }
 
@@ -75,7 +80,8 @@ class IdleSellersIT {
                 INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                     amount_minor, currency, state, next_action, next_run_at, waits_for, waiting_since, created_at, updated_at)
                 SELECT caller, payment_id, '', payment_id, provider, provider_account, UUID(), captured_minor, currency, 'ready', 'send',
-                    created_at + INTERVAL 6 HOUR, 'seller_disconnected', created_at, created_at, created_at
+                    created_at + INTERVAL 6 HOUR, IF(payment_id % 2 = 0, 'seller_disconnected', 'seller_balance_low'),
+                    created_at, created_at, created_at
                 FROM payments""").update();
     }
 

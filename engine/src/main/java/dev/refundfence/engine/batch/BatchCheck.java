@@ -324,7 +324,7 @@ final class BatchCheck {
                 PaymentPreviews.Refunded refunded =
                         providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
                 payment.row.setOutsideMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
-                payment.hasPendingRefund = refunded.mayComeBack();
+                payment.showsRefundThatMayFail = refunded.mayComeBack();
             }
             return payment;
         }
@@ -332,7 +332,13 @@ final class BatchCheck {
         boolean hasChanged = !paymentsComparedWithProvider.contains(paymentId)
                 && providers.payments().catchUp(StoredPayment.of(payment.row), known);
         paymentsComparedWithProvider.add(paymentId);
-        return hasChanged ? payments.reload(payment) : payment;
+        if (!hasChanged) {
+            return payment;
+        }
+        ProjectedPayment current = payments.reload(payment);
+        current.showsRefundThatMayFail =
+                providers.payments().mayHaveUnlistedReturn(StoredPayment.of(current.row), known);
+        return current;
     }
 
     private void checkRefund(BatchLine.Request line, @Nullable ProjectedPayment payment, BatchVerdictsRecord verdict) {

@@ -1,6 +1,8 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.DATABASE_SEAL;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -8,11 +10,11 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Judges whether a running batch fails so often that its other lines should wait for a person. For example, a file has wrong ids from line
@@ -30,7 +33,7 @@ import org.jooq.impl.DSL;
  *
  * <p>The rule: one cause accounts for more than half of the 50 refunds up to its latest failure, and for at least six. Refunds are taken in
  * the order of their acceptance, so it does not matter how late an answer comes. A refund counts as failed if it has failed, has come back
- * or is in review. Takes no locks. Used in one transaction.
+ * or is in review. In a batch of several sellers, the rule must also hold without the seller who has the most of those failures. Takes no locks. Used in one transaction.
  */
 record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
@@ -48,8 +51,6 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     // A low balance has a pause of its own, which ends by itself. One seller's trouble says nothing about other lines.
     private static final Set<ReviewReason> NO_FAILURES = Set.of(
             ReviewReason.INSUFFICIENT_BALANCE, ReviewReason.SELLER_BALANCE_LOW, ReviewReason.SELLER_DISCONNECTED);
-    private static final List<WaitsFor> WAITS_FOR_SELLER =
-            List.of(WaitsFor.Simple.SELLER_BALANCE_LOW, new WaitsFor.Stopped(StopReason.SELLER_DISCONNECTED));
 
     private static final Condition HAS_FAILED = REFUND_JOBS
             .BATCH_STATUS
@@ -95,13 +96,47 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     private boolean areMostOfTheirStretch(Failures failures) {
         Field<Boolean> hasThisCause = DSL.field(HAS_FAILED.and(CAUSE.eq(failures.cause())));
-        List<Boolean> stretch = sql.select(hasThisCause)
+        Field<String> seller = DSL.field(DSL.select(PAYMENTS.SELLER)
+                .from(PAYMENTS)
+                .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)));
+        List<Judged> stretch = sql.select(hasThisCause, seller)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch_created"))
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), REFUND_JOBS.CREATED_AT.le(failures.latestAcceptedAt()))
                 .orderBy(REFUND_JOBS.CREATED_AT.desc())
                 .limit(REFUNDS_JUDGED_TOGETHER)
-                .fetch(hasThisCause);
-        return Collections.frequency(stretch, true) > stretch.size() / 2;
+                .fetch(row -> new Judged(Boolean.TRUE.equals(row.value1()), row.value2()));
+        if (countFailed(stretch) <= stretch.size() / 2) {
+            return false;
+        }
+        // Files are sorted by seller, so one restricted account can fill a whole stretch.
+        List<String> failing = stretch.stream()
+                .filter(Judged::hasFailed)
+                .flatMap(refund -> Stream.ofNullable(refund.seller()))
+                .toList();
+        if (failing.isEmpty() || !hasSeveralSellers()) {
+            return true;
+        }
+        String worst = Collections.max(failing, Comparator.comparingInt(one -> Collections.frequency(failing, one)));
+        List<Judged> others = stretch.stream()
+                .filter(refund -> !worst.equals(refund.seller()))
+                .toList();
+        return countFailed(others) >= FEWEST_FAILURES && countFailed(others) > others.size() / 2;
+    }
+
+    private record Judged(boolean hasFailed, @Nullable String seller) {}
+
+    private static long countFailed(List<Judged> refunds) {
+        return refunds.stream().filter(Judged::hasFailed).count();
+    }
+
+    /** The merchant's own payments count as those of one more seller. */
+    private boolean hasSeveralSellers() {
+        var sellers = sql.selectDistinct(BATCH_VERDICTS.SELLER)
+                .from(BATCH_VERDICTS)
+                .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.PROVIDER.isNotNull())
+                .limit(2)
+                .fetch();
+        return sellers.size() > 1;
     }
 
     /** Whether the trial's refunds may yet pause the batch. Five successes end that doubt, so Stripe's final answers cost no wait. */
@@ -114,7 +149,9 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
                         .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now, unsealedAt))
                         .count();
         int commonest = countByCause().stream().mapToInt(Failures::total).max().orElse(0);
-        return commonest + undecided >= FEWEST_FAILURES;
+        // One seller's failures cause no pause, so they must not keep the trial open either.
+        return commonest + undecided >= FEWEST_FAILURES
+                && (undecided > 0 || !hasSeveralSellers() || findCauseToPause().isPresent());
     }
 
     /** Whether the trial, at that time, waited for the provider's final answer about any of its refunds. */
@@ -153,7 +190,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         boolean isUnderWay = refund.getState() == RefundState.RUNNING
                 || (refund.getState() == RefundState.READY
                         && !(refund.getWaitsFor() instanceof WaitsFor.Held)
-                        && !WAITS_FOR_SELLER.contains(refund.getWaitsFor()));
+                        && !WaitsFor.forSeller().contains(refund.getWaitsFor()));
         Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
         Instant since = sentAt.isAfter(unsealedAt) ? sentAt : unsealedAt;
         return isUnderWay && now.isBefore(since.plus(LONGEST_WAIT_FOR_ANSWER));

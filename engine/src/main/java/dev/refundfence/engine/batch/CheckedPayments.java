@@ -72,8 +72,8 @@ final class CheckedPayments implements KnownPayments {
         final @Nullable PaymentBooks books;
         /** The sum that the batch's earlier lines refund from this payment. */
         long earlierLinesMinor;
-        /** Whether the provider shows a pending refund of this unregistered payment. */
-        boolean hasPendingRefund;
+        /** Whether the provider shows a refund that may fail or have failed, and that {@link #books} cannot tell of. */
+        boolean showsRefundThatMayFail;
 
         ProjectedPayment(PaymentsRecord row, @Nullable PaymentBooks books) {
             this.row = row;
@@ -90,14 +90,13 @@ final class CheckedPayments implements KnownPayments {
         }
 
         boolean hasRefundThatMayFail() {
-            return books == null ? hasPendingRefund : AllThatIsLeft.hasRefundThatMayFail(books);
+            return showsRefundThatMayFail || (books != null && AllThatIsLeft.hasRefundThatMayFail(books));
         }
 
         /** Whether all that was captured has gone back for good. An open refund or dispute may yet leave the customer unpaid. */
         boolean isWhollyRefunded() {
-            boolean isUndecided = books == null
-                    ? hasPendingRefund
-                    : AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row);
+            boolean isUndecided = showsRefundThatMayFail
+                    || (books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row)));
             return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
         }
 

@@ -5,9 +5,12 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.OutflowKind;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,6 +68,24 @@ public final class Payments implements KnownPayments {
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /**
+     * Whether the refunds that the provider has confirmed add up to more than {@code totalMinor}, and we have learnt of one of them within
+     * {@code recent}. Bank transfers, and refunds that the provider has never shown, do not count. The payment must be registered.
+     */
+    public boolean exceedsTotalAfterRecentRefund(Payment payment, long totalMinor, Duration recent) {
+        return transactions.read(sql -> {
+            PaymentBooks books = PaymentTables.readBooks(
+                    sql,
+                    sql.fetchSingle(
+                            PAYMENTS, PaymentTables.isPayment(payment.caller().value(), payment.paymentId())));
+            Instant start = DatabaseClock.read(sql).minus(recent);
+            return books.confirmedRefundedMinor() > totalMinor
+                    && books.outflows().stream()
+                            .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed())
+                            .anyMatch(outflow -> !outflow.wasPaidOrKnownBefore(start));
+        });
     }
 
     /** Chargebacks and other money that left other than by the caller's refunds, the newest first. Empty for an unknown payment. */

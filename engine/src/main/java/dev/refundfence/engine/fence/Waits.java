@@ -24,11 +24,12 @@ public final class Waits {
 
     /**
      * Records why our checks stopped the refund's latest provider call; if they did not, the refund waits only for its provider. Leaves a
-     * wait for a top-up of a balance at the provider as it is.
+     * wait for a top-up of a balance at the provider as it is, unless the seller has disconnected.
      */
     static void setFromLatestStop(LockedRefund refund) {
-        if (!WaitsFor.isQueuedForFunds(refund.row.getWaitsFor())) {
-            Wait wait = refund.facts().currentWait();
+        Wait wait = refund.facts().currentWait();
+        if (!WaitsFor.isQueuedForFunds(refund.row.getWaitsFor())
+                || (wait != null && wait.cause() == StopReason.SELLER_DISCONNECTED)) {
             if (wait == null) {
                 setWaitingForProvider(refund.row);
             } else {

@@ -224,6 +224,11 @@ public final class PaymentPreviews {
         return registrations.catchUp(stored.payment(), found, !totalIsOurs);
     }
 
+    /** After {@link #catchUp}: whether the provider's total lacks a refund of our records, which may therefore have come back. */
+    public boolean mayHaveUnlistedReturn(StoredPayment stored, Shown shown) {
+        return registrations.mayHaveUnlistedReturn(stored, shown.payment());
+    }
+
     private static RefusedException captureDiffers(Money shown, Money stated) {
         return new RefusedException(
                 shown.currency().equals(stated.currency()) ? RefusalCode.AMOUNT_INVALID : RefusalCode.CURRENCY_MISMATCH,

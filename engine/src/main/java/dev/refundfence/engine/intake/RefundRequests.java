@@ -2,6 +2,7 @@ package dev.refundfence.engine.intake;
 
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -49,21 +50,18 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
                 payments.find(request.key().caller(), request.paymentId()).orElse(null);
         // Another balance than the seen one is refused for good even while the provider is down. Otherwise the
         // request would be repeated until the first refund is cancelled, and then be paid.
-        RegisterAnswer.Refused refused = stored == null ? null : askProviderIfNeeded(request, stored);
-        if (stored != null
-                && refused != null
-                && refused.code() == RefusalCode.PROVIDER_UNAVAILABLE
-                && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
-            return intake.refuse(request, operator, new AcceptAnswer.Refused(refused.code(), refused.message()));
+        AcceptAnswer.Refused deferral = stored == null ? null : askProviderIfNeeded(request, stored);
+        if (stored != null && deferral != null && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
+            return intake.refuse(request, operator, deferral);
         }
         return intake.accept(request, operator);
     }
 
     /**
      * Brings the payment up to date before a new key gets a final answer that depends on the balance. For example, 40.00 were registered,
-     * and 100.00 are captured by now. Returns null unless the provider was asked and has not shown the payment.
+     * and 100.00 are captured by now. Returns a refusal that leaves the key free if the balance is not known yet, and otherwise null.
      */
-    private RegisterAnswer.@Nullable Refused askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
+    private AcceptAnswer.@Nullable Refused askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.mayHaveFurtherCapture(stored.payment());
@@ -71,10 +69,19 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
             return null;
         }
         try {
-            registrations.catchUp(stored.payment(), registrations.findFurtherCapture(stored.payment()), needsBalance);
-            return null;
+            FoundPayment found = registrations.findFurtherCapture(stored.payment());
+            registrations.catchUp(stored.payment(), found, needsBalance);
+            return request.all() && registrations.mayHaveUnlistedReturn(stored, found)
+                    ? new AcceptAnswer.Refused(
+                            RefusalCode.BALANCE_UNDECIDED,
+                            "all: what is left of the payment is not known yet, because another refund may have come back;"
+                                    + " nothing was stored: ask again later with the same key")
+                    : null;
         } catch (RegisterAnswer.RefusedException refused) {
-            return refused.toAnswer();
+            return refused.isUnanswered()
+                    ? new AcceptAnswer.Refused(
+                            RefusalCode.PROVIDER_UNAVAILABLE, refused.toAnswer().message())
+                    : null;
         }
     }
 }

@@ -20,10 +20,27 @@ public sealed interface RegisterAnswer {
         private static final long serialVersionUID = 1L;
 
         private final RefusalCode code;
+        private final boolean isSellerDisconnected;
 
         public RefusedException(RefusalCode code, String message) {
+            this(code, message, false);
+        }
+
+        private RefusedException(RefusalCode code, String message, boolean isSellerDisconnected) {
             super(message);
             this.code = code;
+            this.isSellerDisconnected = isSellerDisconnected;
+        }
+
+        // Not "unavailable": one seller would then hold up a batch's check, and a mistyped one would be retried for
+        // ever.
+        static RefusedException ofDisconnectedSeller(String message) {
+            return new RefusedException(RefusalCode.PAYMENT_UNKNOWN, message, true);
+        }
+
+        /** Whether the provider could not be asked about the payment, and may answer later. */
+        boolean isUnanswered() {
+            return code == RefusalCode.PROVIDER_UNAVAILABLE || isSellerDisconnected;
         }
 
         public Refused toAnswer() {

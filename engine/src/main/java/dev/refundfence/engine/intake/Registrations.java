@@ -396,6 +396,25 @@ public final class Registrations {
         return hasFurtherCapture || isRead;
     }
 
+    /**
+     * Whether a refund may have come back that the provider's list does not show yet. For example, 25.00 of 100.00 have just succeeded, and
+     * the provider's total says that nothing is refunded. Call it after {@link #catchUp}. False once the provider's time limit for unknown
+     * outcomes has passed since the newest refund, so that a total which never agrees with our records stops nobody for ever.
+     */
+    boolean mayHaveUnlistedReturn(StoredPayment stored, @Nullable FoundPayment found) {
+        Long totalMinor = found == null ? null : found.refundedMinor();
+        Payment payment = stored.payment();
+        if (totalMinor == null
+                || totalMinor >= stored.refundedMinor() + stored.outsideMinor()
+                || !mayHaveFurtherCapture(payment)) {
+            return false;
+        }
+        ProviderContract contract =
+                providers.get(payment.providerRef().provider()).contract();
+        return payments.exceedsTotalAfterRecentRefund(
+                payment, totalMinor, contract.timeLimits().unknownFor());
+    }
+
     private Payment resolvePayment(ValidPaymentRequest request) {
         return resolvePayment(request, findIfNeeded(request));
     }
@@ -566,13 +585,9 @@ public final class Registrations {
     }
 
     private static RefusedException refusalForFailedRead(String providerName, @Nullable String seller, NotSent why) {
-        // Not "unavailable": one seller would then hold up a batch's check, and a mistyped one would be retried for
-        // ever.
         if (why.reason() == StopReason.SELLER_DISCONNECTED) {
-            return new RefusedException(
-                    RefusalCode.PAYMENT_UNKNOWN,
-                    "seller: " + seller + " is not connected at " + providerName
-                            + "; correct the seller, or repeat this when the seller has connected again");
+            return RefusedException.ofDisconnectedSeller("seller: " + seller + " is not connected at " + providerName
+                    + "; correct the seller, or repeat this when the seller has connected again");
         }
         if (seller != null && why.reason() == StopReason.PAYMENT_NOT_FOUND) {
             return new RefusedException(

@@ -64,7 +64,8 @@ public record BacklogCounts(Transactions transactions) {
      *
      * @param jobs the open refunds, with an entry for every open state of every provider that ever had a refund
      * @param oldestAgeSeconds by provider, the age in seconds of its oldest open refund, or zero. Refunds that are held, in review or
-     *     waiting for a top-up are left out
+     *     waiting for a top-up or a seller are left out
+     * @param longestSellerWaitSeconds the longest present wait for a seller's money or connection in seconds, or zero
      * @param reviews how many refunds wait for an operator, by review reason; a reason with no refunds may be missing
      * @param held how many refunds are held, that is wait without a time limit for something like an approval, by cause
      * @param longestHoldSeconds by cause, the longest present hold in seconds, or zero
@@ -73,6 +74,7 @@ public record BacklogCounts(Transactions transactions) {
     public record Backlog(
             List<JobCount> jobs,
             Map<String, Long> oldestAgeSeconds,
+            long longestSellerWaitSeconds,
             Map<String, Long> reviews,
             Map<String, Long> held,
             Map<String, Long> longestHoldSeconds,
@@ -89,6 +91,7 @@ public record BacklogCounts(Transactions transactions) {
         return transactions.read(sql -> new Backlog(
                 countOpenRefunds(sql),
                 oldestAgeByProvider(sql),
+                longestSellerWait(sql),
                 countReviewsByReason(sql),
                 aggregateHeld(sql, DSL.count().coerce(Long.class), WaitingRefunds.MAX_PER_GROUP),
                 aggregateHeld(sql, LONGEST_WAIT_SECONDS, 1),
@@ -218,7 +221,8 @@ public record BacklogCounts(Transactions transactions) {
         var first = WaitingRefunds.longestWaitingIds(
                 sql,
                 group -> group.waitsFor().equals(WaitsFor.Simple.PROVIDER)
-                        || group.waitsFor() instanceof WaitsFor.Stopped,
+                        || (group.waitsFor() instanceof WaitsFor.Stopped
+                                && !WaitsFor.forSeller().contains(group.waitsFor())),
                 DSL.noCondition(),
                 AGE_SAMPLE_SIZE);
         oldest.putAll(sql.select(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS)
@@ -226,6 +230,15 @@ public record BacklogCounts(Transactions transactions) {
                 .groupBy(REFUND_JOBS.PROVIDER)
                 .fetchMap(REFUND_JOBS.PROVIDER, OLDEST_AGE_SECONDS));
         return oldest;
+    }
+
+    private static long longestSellerWait(DSLContext sql) {
+        var longest = WaitingRefunds.longestWaitingIds(
+                sql, group -> WaitsFor.forSeller().contains(group.waitsFor()), DSL.noCondition(), 1);
+        return sql.select(DSL.coalesce(LONGEST_WAIT_SECONDS, 0L))
+                .from(WaitingRefunds.joinRefunds(longest))
+                .fetchSingle()
+                .value1();
     }
 
     private static Map<String, Long> countReviewsByReason(DSLContext sql) {

@@ -17,6 +17,11 @@ public sealed interface WaitsFor {
         return List.of(Simple.RETURNED, Simple.UNPAID);
     }
 
+    /** The waits outside a review that only the payment's seller can end. */
+    static List<WaitsFor> forSeller() {
+        return List.of(Simple.SELLER_BALANCE_LOW, new Stopped(StopReason.SELLER_DISCONNECTED));
+    }
+
     /** Whether the provider has queued the refund for lack of money, and will pay it unasked. */
     static boolean isQueuedForFunds(@Nullable WaitsFor wait) {
         return wait == Simple.TOP_UP || wait == Simple.SELLER_BALANCE_LOW;

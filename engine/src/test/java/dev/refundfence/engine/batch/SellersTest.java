@@ -22,6 +22,7 @@ import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.fake.FakeProvider.Fault;
@@ -37,12 +38,14 @@ import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -237,6 +240,86 @@ class SellersTest {
     }
 
     @Test
+    void a_queued_refund_whose_seller_disconnects_says_so_pages_nobody_and_reaches_review_after_seven_days() {
+        stripe.emptySellerBalance(CLUB);
+        ask(1, CLUB);
+        fixture.runAndSend();
+        stripe.disconnect(CLUB);
+
+        makeAllDue();
+        store.asOwner("UPDATE provider_controls SET changed_at = changed_at - INTERVAL 8 DAY");
+        store.asOwner(
+                "UPDATE refund_jobs SET created_at = created_at - INTERVAL 6 DAY, waiting_since = waiting_since - INTERVAL 6 DAY");
+        makeAllDue();
+
+        assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("seller_disconnected");
+        assertThat(store.rows.job(job(1)).getPendingReason()).contains("seller_disconnected");
+        BacklogCounts.Backlog backlog = new BacklogCounts(store.transactions).read();
+        assertThat(backlog.oldestAgeSeconds()).containsEntry(LEDGER, 0L);
+        assertThat(Duration.ofSeconds(backlog.longestSellerWaitSeconds()).toDays())
+                .isEqualTo(6);
+
+        store.asOwner("UPDATE refund_jobs SET waiting_since = waiting_since - INTERVAL 1 DAY");
+        makeAllDue();
+        assertThat(store.rows.job(job(1)).getWaitsFor().word()).isEqualTo("review_outcome_unknown");
+    }
+
+    @Test
+    void a_request_that_depends_on_a_disconnected_sellers_balance_keeps_its_key() {
+        registrations.register(payment(1, CLUB));
+        stripe.disconnect(CLUB);
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.PROVIDER_UNAVAILABLE);
+
+        stripe.reconnect(CLUB);
+        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void all_is_undecided_for_at_most_a_day_while_the_providers_total_lacks_a_refund() {
+        ask(1, CLUB);
+        fixture.runAndSend();
+        stripe.hideAmountRefunded("pi_1");
+        var line = new BatchLine.Request(new OperationKey("rest"), "order-1", null, "EUR", null, null, Map.of());
+
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+        assertThat(fixture.lines(fixture.checked(BatchFixture.CALLER, List.of(line))))
+                .extracting(LineResult::code)
+                .containsExactly("balance_undecided");
+
+        store.asOwner("UPDATE outflows SET counted_at = counted_at - INTERVAL 25 HOUR");
+        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
+    void refusals_pause_a_batch_unless_they_are_of_one_seller_among_several(
+            int linesEach, int refused, BatchState state, int accepted) {
+        IntFunction<String> seller = n -> "acct_organiser" + (n - 1) / linesEach;
+        IntStream.rangeClosed(1, 14)
+                .forEach(n -> stripe.captureDirectCharge(seller.apply(n), "pi_" + n, 10_000, "EUR", 0));
+        long batch = fixture.approved(lines(seller));
+        IntStream.rangeClosed(1, refused).forEach(n -> stripe.refuseNext("pi_" + n, "\"code\":\"account_closed\""));
+
+        fixture.runAndSend();
+
+        assertThat(fixture.batch(batch))
+                .extracting(Batch::state, Batch::acceptedLines)
+                .containsExactly(state, accepted);
+    }
+
+    private AcceptAnswer askForAll() {
+        var request = new ValidRefundRequest(
+                BatchFixture.key("all"),
+                "order-1",
+                new Money(0, "EUR"),
+                ValidRefundRequest.Extras.NONE,
+                null,
+                true,
+                null);
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+    }
+
+    @Test
     void a_destination_charge_waits_for_the_balance_of_its_seller() {
         stripe.captureDestinationCharge("pi_20", 10_000, "EUR", 0);
         stripe.emptySellerBalance(FakeStripe.DESTINATION);
@@ -322,13 +405,17 @@ class SellersTest {
     }
 
     private static List<BatchLine.Request> lines() {
+        return lines(SellersTest::sellerOf);
+    }
+
+    private static List<BatchLine.Request> lines(IntFunction<String> seller) {
         return IntStream.rangeClosed(1, 14)
                 .mapToObj(n -> new BatchLine.Request(
                         new OperationKey("k-" + n),
                         "order-" + n,
                         1_500L,
                         "EUR",
-                        payment(n, sellerOf(n)),
+                        payment(n, seller.apply(n)),
                         null,
                         Map.of()))
                 .toList();

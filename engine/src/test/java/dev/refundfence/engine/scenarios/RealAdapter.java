@@ -75,8 +75,13 @@ final class RealAdapter {
 
     /** Registers 100.00 EUR under the provider's id. */
     void register(String payment) {
-        store.paymentIntake.register(
-                new Payment(SHOP, payment, new Payment.ProviderRef(name, account, payment), new Money(10_000, "EUR")));
+        register(payment, null);
+    }
+
+    /** {@code seller} may be null. */
+    void register(String payment, String seller) {
+        store.paymentIntake.register(new Payment(
+                SHOP, payment, new Payment.ProviderRef(name, account, payment), new Money(10_000, "EUR"), seller));
     }
 
     /** A request for 30.00 EUR, whose key is the payment's id. */

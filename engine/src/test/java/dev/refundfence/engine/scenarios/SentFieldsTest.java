@@ -94,6 +94,23 @@ class SentFieldsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"'', true, 500, true", "false, true, 500, true", "true, false, 500, ", "'', true, 0, "})
+    void a_direct_charges_fee_comes_back_as_the_refunds_own_field_says(
+            String setting, boolean field, long fee, String sent) {
+        String direct = stripe.paymentId(NUMBER.incrementAndGet());
+        stripe.captureDirectCharge("acct_club", direct, 10_000, "EUR", fee);
+        RealAdapter account = atStripe(Map.of("refund-application-fee", setting));
+        account.register(direct, "acct_club");
+
+        assertThat(account.turn(account.accept(RealAdapter.request(direct, Map.of(), flags(null, field)))))
+                .isEqualTo("succeeded");
+
+        Map<String, String> received = stripe.receivedFields(direct).getFirst();
+        assertThat(received.get("refund_application_fee")).isEqualTo(sent);
+        assertThat(received).doesNotContainKey("reverse_transfer");
+    }
+
+    @ParameterizedTest
     @CsvSource({", false", "false, true"})
     void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
             Boolean transfer, Boolean fee) {
@@ -299,7 +316,7 @@ class SentFieldsTest {
         }
         ValidRefundRequest request = request(GUEST, flags(true, true));
         long job = sending.accept(request);
-        assertThat(sending.turn(job).equals("reversal_refused")).isEqualTo(isReversedAlready);
+        assertThat(sending.turn(job)).isEqualTo(isReversedAlready ? "reversal_refused" : "seller_balance_low");
 
         assertThat(sending.propose(job, SEND_WITHOUT_REVERSAL)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
         sending.approve(job);

@@ -326,15 +326,7 @@ final class MoneyJudge {
                         .mapToLong(payout -> payout.cents)
                         .sum();
         long left = truth.captured[payment] - gone - request.cents;
-        Instant listed = truth.now.minus(story.contract().lookup().visibilityDelay());
-        long returnsNotListed = truth
-                .payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold && payout.madeAt.isAfter(listed))
-                .stream()
-                .mapToLong(payout -> payout.cents)
-                .sum();
-        if (left > 0
-                && !violations.excuse(knowledge.excuse(payment, plan))
-                && !violations.excuseIf(left <= returnsNotListed, Excuse.NOT_LISTED_YET)) {
+        if (left > 0 && !violations.excuse(knowledge.excuse(payment, plan))) {
             violations.add("M13 a request for all that is left leaves money behind", euros(left));
         }
     }

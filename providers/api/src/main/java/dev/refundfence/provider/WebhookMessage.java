@@ -105,7 +105,7 @@ public sealed interface WebhookMessage {
     /**
      * A webhook irrelevant to refunds; not stored. It is acknowledged, because a rejection would only delay the provider's later webhooks.
      *
-     * @param warning for the log: why it could not be verified, and the setting that fixes that; null if it is authentic
+     * @param warning for the log: why it could not be verified or used, and the setting that fixes that; null if nothing is wrong
      */
     record Ignored(@Nullable String warning) implements WebhookMessage {
 

@@ -56,7 +56,8 @@ class PaymentReviewController {
 
     /**
      * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
-     * Excess: by how much reserved, refunded and outside together exceed the captured amount.
+     * Excess: by how much reserved, refunded and outside together exceed the captured amount. Seller: on whose account at the provider the
+     * payment was made; null for the merchant's own.
      */
     record Balance(
             String caller,
@@ -64,6 +65,7 @@ class PaymentReviewController {
             String provider,
             String providerAccount,
             String providerPaymentId,
+            @Nullable String seller,
             String currency,
             long capturedMinor,
             long reservedMinor,
@@ -80,6 +82,7 @@ class PaymentReviewController {
                     payment.providerRef().provider(),
                     payment.providerRef().account(),
                     payment.providerRef().providerPaymentId(),
+                    payment.seller(),
                     payment.captured().currency(),
                     payment.captured().minor(),
                     stored.reservedMinor(),

@@ -134,7 +134,11 @@ public record RefundFacts(
 
     /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
     boolean isLookUpUnsupported() {
-        return !calls.isEmpty() && calls.getLast().stopReason() == StopReason.NO_LOOK_UP;
+        return isLatestCallStoppedBy(StopReason.NO_LOOK_UP);
+    }
+
+    boolean isLatestCallStoppedBy(StopReason reason) {
+        return !calls.isEmpty() && calls.getLast().stopReason() == reason;
     }
 
     /**

@@ -149,6 +149,12 @@ public final class RefundPolicy {
         if (AbsenceCheck.hasVanished(facts, contract)) {
             return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
         }
+        // Example: Stripe has queued 45.00, and the seller disconnects. We can no longer learn how that refund ends.
+        if (facts.isLatestCallStoppedBy(StopReason.SELLER_DISCONNECTED)) {
+            String lost = "seller_disconnected: last seen as pending at the provider: " + pending.reason();
+            return retryOrReview(
+                    new NotSent(StopReason.SELLER_DISCONNECTED), new Explanation(lost, pending.providerRefundId()));
+        }
         String text = "pending at the provider: " + pending.reason()
                 + (pending.awaitsFunds() ? "; it waits for a top-up of the balance" : "");
         Explanation why = new Explanation(text, pending.providerRefundId());

@@ -4,16 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.StopReason;
 import java.time.Instant;
+import java.util.EnumSet;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class WaitTest {
 
     @ParameterizedTest
-    @EnumSource(StopReason.class)
+    @CsvSource({
+        "SELLER_DISCONNECTED, REFUNDS_UNEXPLAINED, true",
+        "SELLER_DISCONNECTED, NOT_CAPTURED, true",
+        "NOT_CAPTURED, SELLER_DISCONNECTED, true",
+        "SELLER_DISCONNECTED, SELLER_DISCONNECTED, false",
+        "SELLER_DISCONNECTED, UNREACHABLE, false"
+    })
+    void a_wait_for_a_seller_is_never_mixed_with_one_for_the_payment(StopReason first, StopReason next, boolean isNew) {
+        var wait = new Wait(first, Instant.EPOCH);
+        Instant later = Instant.EPOCH.plusSeconds(1);
+
+        assertThat(wait.afterCall(next, later)).isEqualTo(isNew ? new Wait(next, later) : wait);
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "SELLER_DISCONNECTED")
     void two_causes_that_take_turns_restart_the_limit_at_most_once(StopReason first) {
         Instant start = Instant.EPOCH;
-        for (StopReason second : StopReason.values()) {
+        for (StopReason second : EnumSet.complementOf(EnumSet.of(StopReason.SELLER_DISCONNECTED))) {
             Wait wait = new Wait(first, start).afterCall(second, start.plusSeconds(1));
 
             Wait later = wait.afterCall(first, start.plusSeconds(2)).afterCall(second, start.plusSeconds(3));

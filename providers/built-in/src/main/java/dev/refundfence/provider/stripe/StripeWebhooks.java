@@ -113,10 +113,15 @@ final class StripeWebhooks implements WebhookReader {
             List<String> paymentIds = message instanceof WebhookMessage.CaptureChanged changed
                     ? changed.providerPaymentIds()
                     : event.eventObject().paymentIds();
+            if (message instanceof WebhookMessage.Ignored) {
+                return message;
+            }
             // A thin event names no payment. Kept as an orphan, one seller's refund would hold up the sends of all
             // others.
-            return message instanceof WebhookMessage.Ignored || paymentIds.isEmpty()
-                    ? new WebhookMessage.Ignored()
+            return paymentIds.isEmpty()
+                    ? new WebhookMessage.Ignored(
+                            "a seller's event names no payment, so a failed refund or a dispute can go"
+                                    + " unnoticed: give the endpoint for connected accounts the payload style snapshot")
                     : new WebhookMessage.OfSeller(seller, paymentIds, message);
         }
 

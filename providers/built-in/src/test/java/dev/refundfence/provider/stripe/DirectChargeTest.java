@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_ignored() {
+    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_ignored_with_a_warning() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(
@@ -152,7 +152,9 @@ class DirectChargeTest {
                 .singleElement()
                 .isInstanceOf(WebhookMessage.Forged.class);
         assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", thin.formatted(SELLER)))
-                .isInstanceOf(WebhookMessage.Ignored.class);
+                .isInstanceOfSatisfying(
+                        WebhookMessage.Ignored.class,
+                        ignored -> assertThat(ignored.warning()).contains("snapshot"));
         assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", thin.formatted("acct_1")))
                 .isInstanceOf(WebhookMessage.Authentic.class);
     }
