@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence.rules;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.provider.StopReason;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +48,11 @@ public record Wait(StopReason cause, Instant since) {
                         || (cause == StopReason.SELLER_DISCONNECTED && isAboutPayment(next)))) {
             return new Wait(next, at);
         }
-        int comparison = Integer.compare(priority(next), priority(cause));
+        // These two replace each other, so that no review says "not captured" while a read stops at unexplained
+        // refunds.
+        boolean areOfEqualPriority =
+                EnumSet.of(cause, next).equals(EnumSet.of(StopReason.NOT_CAPTURED, StopReason.REFUNDS_UNEXPLAINED));
+        int comparison = areOfEqualPriority ? 0 : Integer.compare(priority(next), priority(cause));
         return comparison < 0 ? this : new Wait(next, comparison > 0 ? at : since);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.provider.StopReason;
 import java.time.Instant;
 import java.util.EnumSet;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -24,6 +25,14 @@ class WaitTest {
         Instant later = Instant.EPOCH.plusSeconds(1);
 
         assertThat(wait.afterCall(next, later)).isEqualTo(isNew ? new Wait(next, later) : wait);
+    }
+
+    @Test
+    void unexplained_refunds_replace_the_wait_for_a_capture_so_that_operators_see_what_they_overrule() {
+        var wait = new Wait(StopReason.NOT_CAPTURED, Instant.EPOCH);
+
+        assertThat(wait.afterCall(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH.plusSeconds(1)))
+                .isEqualTo(new Wait(StopReason.REFUNDS_UNEXPLAINED, Instant.EPOCH));
     }
 
     @ParameterizedTest
