@@ -160,8 +160,18 @@ public final class FailoverScene implements AutoCloseable {
     /** Repeats the request until it is accepted, as a shop does. */
     public void request(RefundClient client, String name) {
         await("the acceptance of " + name, () -> {
-            Acceptance answer = client.request(new NewRefund(name, name, new Money(AMOUNT, "EUR")));
-            return answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted;
+            try {
+                Acceptance answer = client.request(new NewRefund(name, name, new Money(AMOUNT, "EUR")));
+                boolean isAccepted =
+                        answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted;
+                if (!isAccepted) {
+                    System.out.println("the request " + name + " is repeated after " + answer);
+                }
+                return isAccepted;
+            } catch (NoAnswerException away) {
+                System.out.println("the request " + name + " is repeated after " + away + ", " + away.getCause());
+                return false;
+            }
         });
     }
 
