@@ -220,8 +220,8 @@ class ReplaceStripeCallIT {
         stripe.injectFaults(lost, Fault.REPLY_IS_LOST);
         for (String payment : List.of(lost, payment("two clicks, one after the other"))) {
             Supplier<Response> button = form.open(payment);
-            button.get();
-            button.get();
+            var unusedFirst = button.get();
+            var unusedSecond = button.get();
         }
         Supplier<Response> button = form.open(payment("two clicks at once"));
         Stream.generate(() -> CompletableFuture.supplyAsync(button, Thread::startVirtualThread))

@@ -65,9 +65,7 @@ final class StripeFields {
     }
 
     private static @Nullable Object valueOf(CallerFields fields, String name) {
-        return fields.withoutReversal()
-                ? Boolean.FALSE
-                : fields.providerFields().get(name);
+        return fields.withoutReversal() ? false : fields.providerFields().get(name);
     }
 
     // A caller's text cannot contain this, because its & and = are encoded.

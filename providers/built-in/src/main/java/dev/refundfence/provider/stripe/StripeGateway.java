@@ -130,13 +130,16 @@ final class StripeGateway extends HttpGateway {
         requirePaymentId(query.providerPaymentId());
         PaymentResult result =
                 StripePayments.read(query, contract().lookup().maxRequests(), path -> get(path, query.seller()));
-        if (result.read() instanceof PaymentRead.Described shown
-                && whyUndecided(query, shown.split()) instanceof String why) {
-            var undecided = new PaymentRead.Described(
-                    shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), null, shown.split());
-            return new PaymentResult(undecided, result.refunds(), result.disputes());
+        if (!(result.read() instanceof PaymentRead.Described shown)) {
+            return result;
         }
-        return result;
+        String why = whyUndecided(query, shown.split());
+        if (why == null) {
+            return result;
+        }
+        var undecided = new PaymentRead.Described(
+                shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), null, shown.split());
+        return new PaymentResult(undecided, result.refunds(), result.disputes());
     }
 
     /** Why neither the refund's fields nor the settings say who bears a refund of a payment with this split; null if they do. */
