@@ -386,6 +386,7 @@ final class BatchFiles {
         }
         request.acceptedAt = truth.lines.size();
         registrar.register(line.payment());
+        request.isAcceptedAfterCancel = file.isCancelled;
         if (file.isCancelled) {
             noteCancel(request);
         } else if (line.cents == null) {

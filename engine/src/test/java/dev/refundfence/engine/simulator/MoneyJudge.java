@@ -365,6 +365,8 @@ final class MoneyJudge {
                 .requests(other -> other.asker == Asker.SHOP
                         && other.acceptedAt > 0
                         && !other.isHistory
+                        // Such a line is never sent, so it takes nothing of the limit (docs/explanation/failover.md).
+                        && !other.isAcceptedAfterCancel
                         && !other.inKronur
                         && !other.heard.isUnpaid()
                         && !other.askedAt.isBefore(today))

@@ -214,6 +214,9 @@ final class Truth {
 
         boolean isOfCancelledBatch;
 
+        /** Whether it is a line that was accepted after its batch's cancel, only to look for a send that a failover may have lost. */
+        boolean isAcceptedAfterCancel;
+
         /** Whether its batch is being cancelled, so that the dispatcher skips it. */
         boolean waitsForBatchRunner;
 
