@@ -21,6 +21,7 @@ import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.intake.CaughtUp;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -329,15 +330,17 @@ final class BatchCheck {
             return payment;
         }
         String paymentId = payment.row.getPaymentId();
-        boolean hasChanged = !paymentsComparedWithProvider.contains(paymentId)
-                && providers.payments().catchUp(StoredPayment.of(payment.row), known);
+        if (paymentsComparedWithProvider.contains(paymentId)) {
+            return payment;
+        }
+        CaughtUp caughtUp = providers.payments().catchUp(StoredPayment.of(payment.row), known);
         paymentsComparedWithProvider.add(paymentId);
-        if (!hasChanged) {
+        if (!caughtUp.mayHaveChanged()) {
             return payment;
         }
         ProjectedPayment current = payments.reload(payment);
         current.showsRefundThatMayFail =
-                providers.payments().mayHaveUnlistedReturn(StoredPayment.of(current.row), known);
+                providers.payments().mayHaveUnlistedReturn(StoredPayment.of(current.row), caughtUp);
         return current;
     }
 

@@ -213,10 +213,9 @@ public final class PaymentPreviews {
     }
 
     /**
-     * Stores what the provider shows of a registered payment and our records lack: a further capture, refunds and disputes. Returns whether
-     * the records may have changed.
+     * Stores what the provider shows of a registered payment and our records lack: a further capture, refunds and disputes.
      */
-    public boolean catchUp(StoredPayment stored, Shown shown) {
+    public CaughtUp catchUp(StoredPayment stored, Shown shown) {
         FoundPayment found = shown.paymentOrRefuse();
         // A lower total than ours matters too: a refund that has failed unreported must not settle a line.
         boolean totalIsOurs =
@@ -225,8 +224,8 @@ public final class PaymentPreviews {
     }
 
     /** After {@link #catchUp}: whether the provider's total lacks a refund of our records, which may therefore have come back. */
-    public boolean mayHaveUnlistedReturn(StoredPayment stored, Shown shown) {
-        return registrations.mayHaveUnlistedReturn(stored, shown.payment());
+    public boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
+        return registrations.mayHaveUnlistedReturn(stored, caughtUp);
     }
 
     private static RefusedException captureDiffers(Money shown, Money stated) {

@@ -70,8 +70,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         }
         try {
             FoundPayment found = registrations.findFurtherCapture(stored.payment());
-            registrations.catchUp(stored.payment(), found, needsBalance);
-            return request.all() && registrations.mayHaveUnlistedReturn(stored, found)
+            CaughtUp caughtUp = registrations.catchUp(stored.payment(), found, needsBalance);
+            return request.all() && registrations.mayHaveUnlistedReturn(stored, caughtUp)
                     ? new AcceptAnswer.Refused(
                             RefusalCode.BALANCE_UNDECIDED,
                             "all: what is left of the payment is not known yet, because another refund may have come back;"

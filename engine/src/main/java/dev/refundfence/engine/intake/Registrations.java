@@ -376,13 +376,13 @@ public final class Registrations {
     }
 
     /**
-     * Brings a registered payment up to date, as far as its provider can be asked. Returns whether its records may have changed. Throws a
+     * Brings a registered payment up to date, as far as its provider can be asked. Throws a
      * {@link RefusedException} if the provider does not show the payment.
      *
      * @param found what the provider has just shown, whose further capture is stored; null if it was not asked
      * @param withRefunds whether to read and store the payment's refunds and disputes too
      */
-    boolean catchUp(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
+    CaughtUp catchUp(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
         Payment current =
                 found != null && mayHaveFurtherCapture(stored) ? withHigherCapture(stored, found.captured()) : stored;
         boolean hasFurtherCapture = !current.equals(stored);
@@ -390,19 +390,27 @@ public final class Registrations {
             intake.register(current);
         }
         boolean isRead = withRefunds && canLookUp(stored.providerRef().provider());
-        if (isRead) {
-            reader.storeWithDiscrepancies(fetchOrRefuse(current, List.of()));
-        }
-        return hasFurtherCapture || isRead;
+        PaymentRead read = isRead ? reader.storeWithDiscrepancies(fetchOrRefuse(current, List.of())) : null;
+        Long sureTotalMinor = found == null ? null : found.refundedMinor();
+        return new CaughtUp(
+                hasFurtherCapture || isRead, sureTotalMinor == null ? totalAboveList(read) : sureTotalMinor);
+    }
+
+    /** The refunded total if the provider's list adds up to less; else null. A hint of zero only asks for another read. */
+    private static @Nullable Long totalAboveList(@Nullable PaymentRead read) {
+        Money total = read instanceof PaymentRead.Described shown && shown.hint() != null
+                ? shown.hint().refunded()
+                : null;
+        return total == null || total.minor() == 0 ? null : total.minor();
     }
 
     /**
      * Whether a refund may have come back that the provider's list does not show yet. For example, 25.00 of 100.00 have just succeeded, and
-     * the provider's total says that nothing is refunded. Call it after {@link #catchUp}. False once the provider's time limit for unknown
+     * the provider's total says that nothing is refunded. False once the provider's time limit for unknown
      * outcomes has passed since the newest refund, so that a total which never agrees with our records stops nobody for ever.
      */
-    boolean mayHaveUnlistedReturn(StoredPayment stored, @Nullable FoundPayment found) {
-        Long totalMinor = found == null ? null : found.refundedMinor();
+    boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
+        Long totalMinor = caughtUp.totalMinor();
         Payment payment = stored.payment();
         if (totalMinor == null
                 || totalMinor >= stored.refundedMinor() + stored.outsideMinor()
