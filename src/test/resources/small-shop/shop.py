@@ -72,6 +72,8 @@ class Handler(BaseHTTPRequestHandler):
         body = json.dumps(result).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(body)))
+        # This server closes each connection. Unless it says so, Java's client sends the next request into the closed one.
+        self.send_header("Connection", "close")
         self.end_headers()
         self.wfile.write(body)
 

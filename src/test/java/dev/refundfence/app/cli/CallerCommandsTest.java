@@ -38,9 +38,9 @@ class CallerCommandsTest {
 
         assertThat(login.toString()).isEqualTo("web-shop at https://refunds");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_CALLER", "web-shop"), home))
-                .hasMessageContaining("Set REFUNDS_SECRET to what it signs with, or start a stack");
+                .hasMessageContaining("Set REFUNDS_SECRET to what it signs with");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_SECRET", "secret"), home))
-                .hasMessageContaining("Set REFUNDS_CALLER to its name, or start a stack");
+                .hasMessageContaining("Set REFUNDS_CALLER to its name");
         assertThatThrownBy(() -> CallerLogin.find(Map.of("REFUNDS_URL", "refunds:8080"), home))
                 .hasMessageContaining("REFUNDS_URL must be like http://127.0.0.1:8080");
     }
