@@ -58,10 +58,12 @@ public final class Blocked {
     }
 
     // A user sees its own sessions: the locking statement is in the list from when it starts, so its own clock is fixed
-    // by then, and it cannot leave the list while another session holds the row.
+    // by then, and it cannot leave the list while another session holds the row. It is also listed while it is only
+    // prepared.
     private static boolean isSomebodyWaiting(DSLContext sql) {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
-                + " WHERE id <> CONNECTION_ID() AND (info LIKE '%for update%' OR info LIKE 'update %'"
+                + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query')"
+                + " AND (info LIKE '%for update%' OR info LIKE 'update %'"
                 + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%')";
         return sql.fetchSingle(waiting).get(0, Long.class) > 0;
     }
