@@ -154,7 +154,7 @@ public final class RefundIntake {
                     conflict.storedHash(),
                     conflict.givenHash(),
                     conflict.storedHash().equals(conflict.givenHash())
-                            ? ", but with other fields for the provider"
+                            ? ", but with another seller or other fields for the provider"
                             : "");
         }
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {

@@ -412,9 +412,7 @@ public final class Registrations {
     boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
         Long totalMinor = caughtUp.totalMinor();
         Payment payment = stored.payment();
-        if (totalMinor == null
-                || totalMinor >= stored.refundedMinor() + stored.outsideMinor()
-                || !mayHaveFurtherCapture(payment)) {
+        if (totalMinor == null || !mayHaveFurtherCapture(payment)) {
             return false;
         }
         ProviderContract contract =

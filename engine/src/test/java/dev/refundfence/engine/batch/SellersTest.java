@@ -290,6 +290,15 @@ class SellersTest {
         assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
     }
 
+    @Test
+    void all_is_undecided_if_its_own_read_lists_a_dashboard_refund_that_the_total_lacks() {
+        registrations.register(payment(1, CLUB));
+        stripe.refundInDashboard("pi_1", 2_500);
+        stripe.hideAmountRefunded("pi_1");
+
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+    }
+
     @ParameterizedTest
     @CsvSource({"8, 8, RUNNING, 14", "2, 14, PAUSED, 10", "14, 14, PAUSED, 10"})
     void refusals_pause_a_batch_unless_they_are_of_one_seller_among_several(

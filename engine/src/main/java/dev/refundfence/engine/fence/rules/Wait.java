@@ -38,7 +38,7 @@ public record Wait(StopReason cause, Instant since) {
      * The wait after one more call that did not reach the provider. Only a cause of higher priority restarts the time limit, so causes that
      * alternate cannot put it off for ever. For example, a read's 429 does not restart the 25 days that we wait for a capture.
      *
-     * <p>A seller's disconnection starts a wait of its own, and so does whatever we learn about the payment afterwards. Otherwise operators
+     * <p>The exception is a seller's disconnection, which starts a wait of its own, as does whatever we learn about the payment afterwards. Otherwise operators
      * would see {@code seller_disconnected}, and their {@code send_again} would overrule refunds that nobody has explained. A 429 or a
      * time-out says nothing about the seller, so it does not restart the seller's seven days.
      */

@@ -440,7 +440,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
         };
     }
 
-    // Whatever the refusal said, because the provider may reword it.
+    // Any refusal counts, because the provider may reword its message.
     private boolean wasDeclinedWithReversal() {
         String request = facts.reviewed().sentRequest();
         return request != null
