@@ -42,6 +42,8 @@ import dev.refundfence.provider.testkit.TestAccount;
 import dev.refundfence.refund.ClaimAnswer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -256,9 +258,82 @@ class LostKeyRenewalTest {
         assertThat(state()).isEqualTo(state);
     }
 
+    @Test
+    void a_refund_in_doubt_is_sent_without_its_reversal_only_after_it_was_checked() throws IOException {
+        reversalRefusedByStripe();
+        restore();
+
+        isToBeLookedUpFirst(decide(Resolution.SEND_WITHOUT_REVERSAL));
+        decideAndWait(Resolution.LOOK_UP_AGAIN);
+        assertThat(reviewReason()).isEqualTo("lost_commits");
+        isToBeLookedUpFirst(decide(Resolution.SEND_WITHOUT_REVERSAL));
+        decideAndWait(Resolution.SEND_AGAIN);
+        assertThat(reviewReason()).isEqualTo("reversal_refused");
+        decideAndWait(Resolution.SEND_WITHOUT_REVERSAL);
+
+        isPaidOnce();
+        assertThat(state()).isEqualTo("succeeded");
+    }
+
+    /** With key 3, the lost commits also had a {@code send_again}, whose key Stripe refused. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void a_lost_decision_to_send_without_the_reversal_is_not_paid_again(int paidKey) throws IOException {
+        reversalRefusedByStripe();
+        // Its request is that of a payment without a transfer.
+        lostSendUnderKey(paidKey);
+        isPaidOnce();
+        restore();
+        passes("2 DAY");
+        fake.forgetIdempotencyKeys();
+
+        isToBeLookedUpFirst(decide(Resolution.SEND_WITHOUT_REVERSAL));
+        decideAndWait(Resolution.LOOK_UP_AGAIN);
+
+        assertThat(List.of(decideAndWait(Resolution.SEND_AGAIN), decideAndWait(Resolution.SEND_WITHOUT_REVERSAL)))
+                .extracting("obstacle")
+                .containsOnly(Obstacle.MAY_BE_PAID);
+        assertThat(reviewReason()).isEqualTo("lost_commits");
+        isPaidOnce();
+    }
+
+    /** Waits long enough for the look-ups that rule a lost send out. The decision may be refused. */
+    private ResolutionAnswer decideAndWait(Resolution resolution) {
+        ResolutionAnswer answer = decide(resolution);
+        for (int round = 0; round < 3 && state().equals("ready"); round++) {
+            work();
+            lookUpListedRefunds();
+            passes("10 MINUTE");
+        }
+        return answer;
+    }
+
+    private void reversalRefusedByStripe() throws IOException {
+        open(new StripeProvider(), Map.of("reverse-transfer", "true", "refund-application-fee", "true"));
+        var stripe = (FakeStripe) fake;
+        stripe.captureDestinationCharge(payment, 10_000, "EUR", 500);
+        stripe.reverseTransfer(payment);
+        job = store.accepted("order");
+        work();
+        assertThat(reviewReason()).isEqualTo("reversal_refused");
+    }
+
+    private static void isToBeLookedUpFirst(ResolutionAnswer answer) {
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        ResolutionAnswer.Refused.class,
+                        refused -> assertThat(refused.obstacle()).isEqualTo(Obstacle.LOOK_UP_FIRST));
+    }
+
     private void open(ProviderType type) throws IOException {
+        open(type, Map.of());
+    }
+
+    private void open(ProviderType type, Map<String, String> moreSettings) throws IOException {
         fake = FakeProvider.start(type.name());
-        account = new TestAccount(type, fake.address(), fake.settings());
+        Map<String, String> settings = new HashMap<>(fake.settings());
+        settings.putAll(moreSettings);
+        account = new TestAccount(type, fake.address(), settings);
         payment = fake.paymentId(1);
         fake.capture(payment, 10_000, "EUR");
         var at = new Payment.ProviderRef(LEDGER, account.gateway().account(), payment);
