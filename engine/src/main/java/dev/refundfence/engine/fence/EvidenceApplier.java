@@ -70,6 +70,23 @@ public final class EvidenceApplier {
     }
 
     /**
+     * Call it after saving an outflow that operators have confirmed. If that settles an open refund, the refund gets one more look-up, and
+     * its worker completes it unless the provider says otherwise.
+     */
+    public static void onOutflowConfirmedByOperators(DSLContext sql, Outflow confirmed) {
+        Long refundId = confirmed.paysRefundId();
+        if (refundId == null) {
+            return;
+        }
+        LockedRefund refund = LockedRefund.lock(sql, refundId);
+        if (!refund.state().isClosed()
+                && refund.currentFence() == null
+                && refund.payoutConfirmedByOperators() != null) {
+            scheduleReconcile(refund, "operators have confirmed its payout");
+        }
+    }
+
+    /**
      * Schedules a look-up for an open refund that no worker has claimed. A refund in manual review leaves it, and goes back there if the
      * look-up ends with the same problem.
      */

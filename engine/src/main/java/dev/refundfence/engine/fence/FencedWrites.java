@@ -151,8 +151,11 @@ public final class FencedWrites {
 
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
-        Decision decision =
-                RefundPolicy.decide(history.facts(), combinedOutcome(refund, contract), contract, history.now());
+        ProviderOutcome outcome = combinedOutcome(refund, contract);
+        String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
+        Decision decision = confirmed != null
+                ? new Decision.Complete(confirmed)
+                : RefundPolicy.decide(history.facts(), outcome, contract, history.now());
         return history.hasHintSinceCallBegan()
                 ? RefundPolicy.lookUpInsteadOfResting(
                         decision, Duration.between(history.now(), earliestLookUpAt(refund, contract)))
@@ -311,10 +314,14 @@ public final class FencedWrites {
         // The provider has also reported this refund as pending, and that report may be newer than the success, so a
         // look-up follows.
         boolean successMayBeOutdated = outflow.outflow().status().proven() == ReportedRefund.Status.PENDING;
-        if (!outflow.applyReport(
-                paid,
-                successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin,
-                row)) {
+        // Only the operators' word has completed the refund, and must not be stored as the provider's proof.
+        boolean isUnproven =
+                outflow.outflow().status().overruled() && combinedOutcome(refund, contract) instanceof Unknown;
+        if (!isUnproven
+                && !outflow.applyReport(
+                        paid,
+                        successMayBeOutdated ? origin(refund, Origin.Grade.PROOF, contract.isFailureFinal()) : origin,
+                        row)) {
             throw new OutflowOfAnotherRefundException();
         }
         if (mayBeReplayed) {

@@ -183,6 +183,33 @@ public final class LockedRefund {
                 .fetch(Outflows::toOutflow);
     }
 
+    /**
+     * The provider's id of this refund's only payout, if a webhook has reported its success, and two operators have confirmed that in
+     * place of a look-up; else null. For example, the reply to our 70.00 is lost, and the seller disconnects just after the webhook. No
+     * look-up is answered any more, so operators see the 70.00 in the dashboard and use {@code confirm_outflow}.
+     */
+    @Nullable
+    String payoutConfirmedByOperators() {
+        List<ProviderOutcome> reports = history.observationsOfCurrentKey().stream()
+                .map(Observation::outcome)
+                .filter(ProviderOutcome.Succeeded.class::isInstance)
+                .toList();
+        if (reports.isEmpty()) {
+            return null;
+        }
+        List<Outflow> payouts =
+                outflows().stream().filter(Outflow::lowersBalance).toList();
+        if (payouts.size() != 1) {
+            return null;
+        }
+        Outflow payout = payouts.getFirst();
+        boolean isOfOurSend = reports.contains(new ProviderOutcome.Succeeded(payout.reference()))
+                && !payout.source().isSettlementFileOrOperator()
+                && !payout.assigned()
+                && Jobs.amount(row).equals(payout.amount());
+        return isOfOurSend && payout.status().isConfirmedOnlyByOperators() ? payout.reference() : null;
+    }
+
     /** What operators have proposed in the refund's present review, and neither applied nor rejected. */
     List<ProposalKind> unrejectedProposals() {
         return sql.select(REVIEW_RESOLUTIONS.RESOLUTION)

@@ -65,8 +65,11 @@ record ResolutionEffects(
         proposed.markApplied(approver, DatabaseClock.read(sql()));
         ReviewResolutionsRecord row = proposed.row();
         switch (proposed.resolution()) {
-            case CONFIRM_OUTFLOW ->
-                saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), OutflowState.CONFIRMED);
+            case CONFIRM_OUTFLOW -> {
+                LockedOutflow outflow = LockedOutflow.lock(sql(), row.getOutflowId());
+                saveOutflowInDecidedState(outflow, OutflowState.CONFIRMED);
+                EvidenceApplier.onOutflowConfirmedByOperators(sql(), outflow.outflow());
+            }
             case DISMISS_OUTFLOW ->
                 saveOutflowInDecidedState(LockedOutflow.lock(sql(), row.getOutflowId()), OutflowState.REVERSED);
             case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);

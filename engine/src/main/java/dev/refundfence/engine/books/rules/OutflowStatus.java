@@ -88,6 +88,11 @@ public record OutflowStatus(
         return openHint != null && openHint.overdue() && hasContradictingHint();
     }
 
+    /** Whether operators have confirmed the outflow, the provider has proven nothing, and no report has put it in doubt since. */
+    public boolean isConfirmedOnlyByOperators() {
+        return state == OutflowState.CONFIRMED && overruled && proven == null && openHint == null;
+    }
+
     public boolean needsLookUp() {
         return hasContradictingHint() || proven == Status.PENDING;
     }
