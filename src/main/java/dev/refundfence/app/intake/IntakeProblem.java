@@ -30,7 +30,7 @@ enum IntakeProblem implements ProblemCode {
      */
     BODY_INVALID(400, "Body invalid"),
     /**
-     * The idempotency key was already used with another payment, amount or currency, or with other fields for the provider. The stored refund is unchanged. Fix the caller: each
+     * The idempotency key was already used with another payment, seller, amount or currency, or with other fields for the provider. The stored refund is unchanged. Fix the caller: each
      * decision to refund needs its own key.
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),

@@ -150,6 +150,11 @@ class WebhookController {
             case WebhookMessage.OfSeller ofSeller -> {
                 if (inbox.isAboutRegisteredPayment(endpoint.origin(), ofSeller)) {
                     storeIgnoreOrReject(endpoint, ofSeller.message());
+                } else if (ofSeller.providerPaymentIds().isEmpty()) {
+                    LOG.warn(
+                            "A webhook for {} was ignored, and may have mattered: a seller's event names no payment,"
+                                    + " and no refund that we know. If the webhook sends thin payloads, choose full ones",
+                            provider);
                 }
             }
             case WebhookMessage.Rejected rejected -> {

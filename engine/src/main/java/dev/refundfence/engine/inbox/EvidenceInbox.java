@@ -88,6 +88,17 @@ public final class EvidenceInbox {
      * registered later, the read before each send shows what the webhook has said.
      */
     public boolean isAboutRegisteredPayment(Origin origin, WebhookMessage.OfSeller webhook) {
+        String refundId = webhook.message() instanceof WebhookMessage.Authentic(ProviderEvent event)
+                ? event.refundRef().providerRefundId()
+                : null;
+        if (webhook.providerPaymentIds().isEmpty() && refundId != null) {
+            return transactions.read(sql -> sql.fetchExists(
+                    OUTFLOWS.join(PAYMENTS)
+                            .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
+                    Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND),
+                    OUTFLOWS.REFERENCE.eq(refundId),
+                    PAYMENTS.SELLER.eq(webhook.seller())));
+        }
         return transactions.read(sql -> sql.fetchExists(
                 PAYMENTS,
                 isAnyPayment(origin.provider(), origin.account(), webhook.providerPaymentIds()),

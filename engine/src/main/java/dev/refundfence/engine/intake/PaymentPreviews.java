@@ -64,7 +64,7 @@ public final class PaymentPreviews {
      * What has left an unregistered payment.
      *
      * @param minor what has gone back to the customer or is on its way, in minor units
-     * @param mayComeBack whether some of that is pending, and may still fail
+     * @param mayComeBack whether some of that is pending, or is listed although the provider's total lacks it
      */
     public record Refunded(long minor, boolean mayComeBack) {}
 
@@ -201,15 +201,19 @@ public final class PaymentPreviews {
         List<ReportedRefund> listed = result.refunds().stream()
                 .flatMap(event -> Stream.ofNullable(event.refund()))
                 .toList();
-        Stream<Money> refunds = listed.stream()
+        long refundsMinor = listed.stream()
                 .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
-                .map(refund -> Objects.requireNonNullElse(refund.amount(), captured));
+                .mapToLong(refund ->
+                        Objects.requireNonNullElse(refund.amount(), captured).minor())
+                .sum();
         Stream<Money> chargebacks = result.disputes().stream()
                 .filter(dispute -> dispute.status() == Dispute.Status.LOST)
                 .map(dispute -> Objects.requireNonNullElse(dispute.amount(), captured));
+        boolean isTotalBelowList = result.refundedMinor() != null && result.refundedMinor() < refundsMinor;
         return new Refunded(
-                Stream.concat(refunds, chargebacks).mapToLong(Money::minor).sum(),
-                listed.stream().anyMatch(refund -> !refund.status().hasEnded()));
+                refundsMinor + chargebacks.mapToLong(Money::minor).sum(),
+                isTotalBelowList
+                        || listed.stream().anyMatch(refund -> !refund.status().hasEnded()));
     }
 
     /**

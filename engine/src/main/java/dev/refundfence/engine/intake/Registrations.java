@@ -133,15 +133,9 @@ public final class Registrations {
         }
         PaymentIntake.requireProviderIdNotTaken(payments, payment);
         Payment.ProviderRef at = payment.providerRef();
+        var ref = new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId(), seller);
         try {
-            withinReadQuota(at.provider(), 1, () -> {
-                try {
-                    return Optional.ofNullable(
-                            providers.get(at.provider()).findPayment(at.providerPaymentId(), seller));
-                } catch (PaymentReadException missing) {
-                    throw refusalForFailedRead(at.provider(), seller, missing.notSent());
-                }
-            });
+            withinReadQuota(at.provider(), 1, () -> Optional.ofNullable(findEvenIfUnpaid(ref, SHARE_OF_RATE_LIMIT)));
         } catch (RefusedException refused) {
             if (refused.toAnswer().code() != RefusalCode.PROVIDER_UNAVAILABLE) {
                 throw refused;
@@ -352,6 +346,11 @@ public final class Registrations {
      * single refunds, capture a payment once.
      */
     boolean mayHaveFurtherCapture(Payment stored) {
+        return listsSingleRefunds(stored);
+    }
+
+    /** Whether the provider shows this payment with a list of its refunds, and not only with their total. */
+    private boolean listsSingleRefunds(Payment stored) {
         ProviderGateway gateway = providers.find(stored.providerRef().provider());
         return gateway != null
                 && gateway.account().equals(stored.providerRef().account())
@@ -390,15 +389,24 @@ public final class Registrations {
             intake.register(current);
         }
         boolean isRead = withRefunds && canLookUp(stored.providerRef().provider());
-        PaymentRead read = isRead ? reader.storeWithDiscrepancies(fetchOrRefuse(current, List.of())) : null;
-        Long sureTotalMinor = found == null ? null : found.refundedMinor();
-        return new CaughtUp(
-                hasFurtherCapture || isRead, sureTotalMinor == null ? totalAboveList(read) : sureTotalMinor);
+        Long foundTotalMinor = found == null ? null : found.refundedMinor();
+        if (!isRead) {
+            return new CaughtUp(hasFurtherCapture, foundTotalMinor);
+        }
+        PaymentReader.Fetched fetched = fetchOrRefuse(current, List.of());
+        reader.storeWithDiscrepancies(fetched);
+        return new CaughtUp(true, newestTotal(fetched.result(), foundTotalMinor));
     }
 
-    /** The refunded total if the provider's list adds up to less; else null. A hint of zero only asks for another read. */
-    private static @Nullable Long totalAboveList(@Nullable PaymentRead read) {
-        Money total = read instanceof PaymentRead.Described shown && shown.hint() != null
+    /** The provider's refunded total; null if it has shown none. A hint of zero is no total, and only asks for another read. */
+    private static @Nullable Long newestTotal(ProviderGateway.PaymentResult result, @Nullable Long earlierMinor) {
+        if (result.refundedMinor() != null) {
+            return result.refundedMinor();
+        }
+        if (earlierMinor != null) {
+            return earlierMinor;
+        }
+        Money total = result.read() instanceof PaymentRead.Described shown && shown.hint() != null
                 ? shown.hint().refunded()
                 : null;
         return total == null || total.minor() == 0 ? null : total.minor();
@@ -412,7 +420,7 @@ public final class Registrations {
     boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
         Long totalMinor = caughtUp.totalMinor();
         Payment payment = stored.payment();
-        if (totalMinor == null || !mayHaveFurtherCapture(payment)) {
+        if (totalMinor == null || !listsSingleRefunds(payment)) {
             return false;
         }
         ProviderContract contract =
@@ -515,6 +523,14 @@ public final class Registrations {
     /** Asks the provider, after one request was reserved in that share of the rate limit. Null if the provider finds no payment by its id alone. */
     @Nullable
     FoundPayment findAtProvider(ValidPaymentRequest.ProviderRef ref, double share) {
+        FoundPayment found = findEvenIfUnpaid(ref, share);
+        if (found != null && found.captured().minor() == 0) {
+            throw refusalOfUnpaidPayment();
+        }
+        return found;
+    }
+
+    private @Nullable FoundPayment findEvenIfUnpaid(ValidPaymentRequest.ProviderRef ref, double share) {
         FoundPayment found;
         try {
             found = requireGateway(ref).findPayment(ref.providerPaymentId(), ref.seller());
@@ -525,9 +541,6 @@ public final class Registrations {
                 controls.recordLockOut(ref.provider(), missing.notSent().lockOut());
             }
             throw refusalForFailedRead(ref.provider(), ref.seller(), missing.notSent());
-        }
-        if (found != null && found.captured().minor() == 0) {
-            throw refusalOfUnpaidPayment();
         }
         // Unless the payment has no refunds, the adapter may have listed them with a second request.
         if (found != null && !Objects.equals(found.refundedMinor(), 0L)) {
@@ -593,7 +606,8 @@ public final class Registrations {
     private static RefusedException refusalForFailedRead(String providerName, @Nullable String seller, NotSent why) {
         if (why.reason() == StopReason.SELLER_DISCONNECTED) {
             return RefusedException.ofDisconnectedSeller("seller: " + seller + " is not connected at " + providerName
-                    + "; correct the seller, or repeat this when the seller has connected again");
+                    + ", or the API key lacks its permissions for sellers' accounts;"
+                    + " correct the seller or the key, or repeat this when the seller has connected again");
         }
         if (seller != null && why.reason() == StopReason.PAYMENT_NOT_FOUND) {
             return new RefusedException(

@@ -12,6 +12,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.fence.Holds;
@@ -19,6 +20,7 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
@@ -290,6 +292,35 @@ class SellersTest {
         assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"was disputed", "is partly captured", "lists its released rest", "is ordinary"})
+    void all_is_undecided_only_while_the_list_still_shows_a_refund_that_has_left_the_total(String charge) {
+        switch (charge) {
+            case "was disputed" -> stripe.dispute("pi_1", "won");
+            case "is partly captured" -> stripe.captureFirstPart("pi_1", 10_000, 14_000, "EUR");
+            case "lists its released rest" -> stripe.capturePartWithRestAsRefund("pi_1", 10_000, 4_000, "EUR");
+            default -> stripe.capture("pi_1", 10_000, "EUR");
+        }
+        stripe.refundInDashboard("pi_1", 500);
+        stripe.refundInDashboard("pi_1", 2_500);
+        stripe.leaveOutOfAmountRefunded("pi_1", 2_500);
+
+        assertThat(checkLineForAll("unregistered").code()).isEqualTo("balance_undecided");
+        registrations.register(payment(1, CLUB));
+        assertThat(askForAll()).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+        assertThat(checkLineForAll("registered").code()).isEqualTo("balance_undecided");
+
+        stripe.leaveOutOfAmountRefunded("pi_1", 0);
+        assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    private LineResult checkLineForAll(String key) {
+        var line = new BatchLine.Request(
+                new OperationKey(key), "order-1", null, "EUR", payment(1, CLUB), null, Map.of(), Map.of());
+        return fixture.lines(fixture.checked(BatchFixture.CALLER, List.of(line)))
+                .getFirst();
+    }
+
     @Test
     void all_is_undecided_if_its_own_read_lists_a_dashboard_refund_that_the_total_lacks() {
         registrations.register(payment(1, CLUB));
@@ -354,6 +385,31 @@ class SellersTest {
 
         assertThat(List.of(isKept(CLUB, "pi_1"), isKept(BAND, "pi_1"), isKept(CLUB, "pi_2"), isKept(CLUB, "pi_3")))
                 .containsExactly(true, false, false, false);
+    }
+
+    @Test
+    void a_sellers_thin_event_counts_only_for_a_known_refund_of_that_seller_and_has_it_looked_up() {
+        ask(1, CLUB);
+        fixture.runAndSend();
+        String refund = stripe.refundIds("pi_1").getFirst();
+        var inbox = new EvidenceInbox(store.transactions);
+
+        assertThat(List.of(thinEvent(CLUB, refund), thinEvent(BAND, refund), thinEvent(CLUB, "re_unknown")))
+                .extracting(event -> inbox.isAboutRegisteredPayment(webhooks(), event))
+                .containsExactly(true, false, false);
+
+        stripe.failAllRefunds("pi_1");
+        inbox.store(
+                webhooks(), ((WebhookMessage.Authentic) thinEvent(CLUB, refund).message()).event());
+        var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
+        new OutflowCalls(lookUps, inbox, fixture.providers, fixture.controls)
+                .lookUp(LEDGER, store.rows.outflow(refund).getId());
+        assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    private static WebhookMessage.OfSeller thinEvent(String seller, String refund) {
+        return new WebhookMessage.OfSeller(
+                seller, List.of(), new WebhookMessage.Authentic(ProviderEvent.changed("evt_thin", refund)));
     }
 
     @Test

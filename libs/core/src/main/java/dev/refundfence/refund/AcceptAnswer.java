@@ -34,7 +34,7 @@ public sealed interface AcceptAnswer {
          * caller means, with a mistyped amount, and a new key would pay it twice.
          */
         public static final String MESSAGE =
-                "operation_key: it already names a refund of another payment, amount or currency,"
+                "operation_key: it already names a refund of another payment, seller, amount or currency,"
                         + " or with other provider fields or other metadata for the provider."
                         + " That refund stays as it is and may be paid, so read it before you decide anything";
     }

@@ -240,12 +240,23 @@ public interface ProviderGateway {
      *
      * @param refunds the listed refunds, ours included
      * @param disputes the open, lost and won disputes, but no inquiries, which take no money
+     * @param refundedMinor the provider's own total of the pending and paid refunds, in minor units, without chargebacks or the released
+     *     rest of a partial capture. A lower total than {@code refunds} shows a return that the list lacks. Null if not shown
      */
-    record PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
+    record PaymentResult(
+            PaymentRead read,
+            List<ProviderEvent> refunds,
+            List<Dispute> disputes,
+            @Nullable Long refundedMinor) {
 
         public PaymentResult {
             refunds = List.copyOf(refunds);
             disputes = List.copyOf(disputes);
+        }
+
+        /** A result without a refunded total. */
+        public PaymentResult(PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes) {
+            this(read, refunds, disputes, null);
         }
 
         /** A result without refunds or disputes. */

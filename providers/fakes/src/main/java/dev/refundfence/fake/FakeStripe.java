@@ -36,7 +36,7 @@ public final class FakeStripe extends FakeProvider {
             "\"next_action\":{\"type\":\"display_details\",\"display_details\":{\"expires_at\":1800000000}},";
 
     private final Map<String, Long> applicationFees = new HashMap<>();
-    private final Set<String> paymentsHidingAmountRefunded = new HashSet<>();
+    private final Map<String, Long> amountsLeftOutOfTotal = new HashMap<>();
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
@@ -211,7 +211,12 @@ public final class FakeStripe extends FakeProvider {
 
     /** From now on the payment's charge shows an {@code amount_refunded} of 0, whatever was refunded. */
     public synchronized void hideAmountRefunded(String payment) {
-        paymentsHidingAmountRefunded.add(payment);
+        leaveOutOfAmountRefunded(payment, Long.MAX_VALUE);
+    }
+
+    /** From now on {@code amount_refunded} is lower by this many minor units, as after a return that the list does not show yet. */
+    public synchronized void leaveOutOfAmountRefunded(String payment, long amount) {
+        amountsLeftOutOfTotal.put(payment, amount);
     }
 
     /** Runs the action once, during the next GET of this payment intent: after its reply is built and before that is sent. */
@@ -470,7 +475,7 @@ public final class FakeStripe extends FakeProvider {
                         lowerCaseCurrencyOf(id),
                         authorisedAmounts.getOrDefault(id, payment.captured() + rest),
                         payment.captured(),
-                        paymentsHidingAmountRefunded.contains(id) ? 0 : rest + paidOrPendingTotal(id),
+                        Math.max(0, rest + paidOrPendingTotal(id) - amountsLeftOutOfTotal.getOrDefault(id, 0L)),
                         disputeStatusByPayment.containsKey(id),
                         applicationFees.containsKey(id) ? "\"transfer\":\"tr_1\"," : "",
                         directChargeFees.containsKey(id) ? directChargeFees.get(id) : applicationFees.get(id));

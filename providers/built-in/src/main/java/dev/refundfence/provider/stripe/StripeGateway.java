@@ -139,7 +139,7 @@ final class StripeGateway extends HttpGateway {
         }
         var undecided = new PaymentRead.Described(
                 shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), null, shown.split());
-        return new PaymentResult(undecided, result.refunds(), result.disputes());
+        return new PaymentResult(undecided, result.refunds(), result.disputes(), result.refundedMinor());
     }
 
     /** Why neither the refund's fields nor the settings say who bears a refund of a payment with this split; null if they do. */

@@ -58,6 +58,9 @@ final class StripePayments {
     private final List<Dispute> disputes = new ArrayList<>();
     private @Nullable PaymentHint refundedTotalHint;
     private boolean isListBelowTotal;
+    // The charge's amount_refunded as last read, and the released rest that it includes.
+    private @Nullable Money refundedTotal;
+    private long releasedMinor;
 
     private enum EntryKind {
         REFUND,
@@ -88,7 +91,9 @@ final class StripePayments {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), payment.refundedTotalHint);
         }
-        return new PaymentResult(read, payment.listedRefundsAsEvents(), payment.disputes);
+        Money total = payment.refundedTotal;
+        Long refundedMinor = total == null ? null : Math.max(0, total.minor() - payment.releasedMinor);
+        return new PaymentResult(read, payment.listedRefundsAsEvents(), payment.disputes, refundedMinor);
     }
 
     /** See {@link dev.refundfence.provider.ProviderGateway#findPayment}. The id must be valid. Takes one request, and a second if anything is refunded. */
@@ -293,7 +298,8 @@ final class StripePayments {
         requireReadable(charge.nonNegativeNumber("amount") != null, "amount");
         requireReadable(charge.nonNegativeNumber("amount_captured") != null, "amount_captured");
         Money total = StripeAmounts.fromWire(refunded, currency);
-        // The refunded total of a disputed or partly captured charge is not trusted. Give the application zero instead,
+        refundedTotal = total;
+        // The total of a disputed or partly captured charge does not say what has left. Hint at zero instead,
         // which leaves the refundable balance alone and only makes it read the payment again.
         boolean isTotalTrusted = !requireField(charge.booleanField("disputed"), "disputed")
                 && total != null
@@ -330,6 +336,8 @@ final class StripePayments {
         EntryKind oldest = complete && !entries.isEmpty() ? kindOf(entries.getLast(), charge, true) : EntryKind.REFUND;
         if (oldest != EntryKind.REFUND) {
             listedRefunds.removeLast();
+            Money released = entries.getLast().amount();
+            releasedMinor = released == null ? 0 : released.minor();
         }
         ProviderKey key = query.key();
         if (key != null && entries.stream().anyMatch(entry -> key.value().equals(entry.providerKey()))) {

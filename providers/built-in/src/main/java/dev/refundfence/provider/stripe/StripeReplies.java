@@ -226,7 +226,8 @@ final class StripeReplies {
     static NotSent sellerDisconnected(String seller) {
         return new NotSent(
                 StopReason.SELLER_DISCONNECTED,
-                "seller_disconnected: Stripe gives the API key no access to " + seller,
+                "seller_disconnected: Stripe gives the API key no access to " + seller
+                        + "; the seller must connect again, or the key needs its permissions for Connect",
                 null);
     }
 

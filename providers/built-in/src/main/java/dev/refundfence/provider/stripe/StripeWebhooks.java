@@ -117,10 +117,11 @@ final class StripeWebhooks implements WebhookReader {
                 return message;
             }
             // A thin event names no payment. Kept as an orphan, one seller's refund would hold up the sends of all
-            // others.
-            return paymentIds.isEmpty()
+            // others. So it counts only if its refund is known.
+            boolean namesRefund = message instanceof Authentic(ProviderEvent about) && about.isChangeNotice();
+            return paymentIds.isEmpty() && !namesRefund
                     ? new WebhookMessage.Ignored(
-                            "a seller's event names no payment, so a failed refund or a dispute can go"
+                            "a seller's event names no payment, so a dispute or a seller's own refund can go"
                                     + " unnoticed: give the endpoint for connected accounts the payload style snapshot")
                     : new WebhookMessage.OfSeller(seller, paymentIds, message);
         }

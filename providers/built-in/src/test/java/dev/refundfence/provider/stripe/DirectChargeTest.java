@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_ignored_with_a_warning() {
+    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_passed_on_only_for_a_refund() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(
@@ -152,6 +152,12 @@ class DirectChargeTest {
                 .singleElement()
                 .isInstanceOf(WebhookMessage.Forged.class);
         assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", thin.formatted(SELLER)))
+                .isInstanceOfSatisfying(WebhookMessage.OfSeller.class, ofSeller -> {
+                    assertThat(ofSeller.seller()).isEqualTo(SELLER);
+                    assertThat(ofSeller.providerPaymentIds()).isEmpty();
+                });
+        String dispute = thin.formatted(SELLER).replace("refund.updated", "charge.dispute.created");
+        assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", dispute))
                 .isInstanceOfSatisfying(
                         WebhookMessage.Ignored.class,
                         ignored -> assertThat(ignored.warning()).contains("snapshot"));
