@@ -4,7 +4,7 @@ import dev.refundfence.sql.DatabaseFailedException;
 
 /**
  * Nothing was committed, because an operator has {@linkplain Seal sealed} the database or is sealing it, or because this process has
- * reached another server and not checked it yet. It is safe to retry.
+ * reached another server that may be only a copy. It is safe to retry.
  */
 public final class DatabaseSealedException extends DatabaseFailedException {
 

@@ -38,6 +38,7 @@ public record Seal(
     private enum Treatment {
         IGNORES_SEAL,
         CHECKS_DATABASE,
+        RECORDS_CHECK,
         BEGINS_CALL
     }
 
@@ -102,6 +103,11 @@ public record Seal(
         sql.data(Seal.class, Treatment.CHECKS_DATABASE);
     }
 
+    /** Lets the transaction of {@code sql}, which only records what a check has found, commit on a server that may be a copy. */
+    public static void allowOnPossibleCopy(DSLContext sql) {
+        sql.data(Seal.class, Treatment.RECORDS_CHECK);
+    }
+
     private record LockedRow(Phase phase, String server) {}
 
     // The shared lock lasts until the COMMIT. Without it, an instance that freezes here could commit after the seal.
@@ -130,6 +136,11 @@ public record Seal(
             throw new DatabaseSealedException();
         }
         if (treatment != Treatment.CHECKS_DATABASE && Transactions.of(sql).isSealInForce()) {
+            throw new DatabaseSealedException();
+        }
+        if (treatment != Treatment.CHECKS_DATABASE
+                && treatment != Treatment.RECORDS_CHECK
+                && Transactions.of(sql).mayBeOnCopy()) {
             throw new DatabaseSealedException();
         }
         if (phase == Phase.SEALING && treatment == Treatment.BEGINS_CALL) {

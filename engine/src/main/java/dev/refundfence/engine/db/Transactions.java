@@ -109,12 +109,29 @@ public final class Transactions extends TransactionRunner {
         isSealInForce = isInForce;
     }
 
-    /** A database server, and the id of its replication group, which is null unless we trust its elections. */
-    public record CheckedServer(String name, @Nullable String group) {}
+    /**
+     * A database server, and the id of its replication group, which is null unless we trust its elections.
+     *
+     * @param mayBeCopy whether another server may still be in use instead. This one then takes no commit that anybody is told of
+     */
+    public record CheckedServer(String name, @Nullable String group, boolean mayBeCopy) {}
 
     /** From now on this process commits only on that server or in its group, because any other may be a copy that lacks a seal. */
     public void setCheckedServer(CheckedServer server) {
         checkedServer = server;
+    }
+
+    /** If the last check was on that server, it no longer counts as a possible copy. Do not call this during a check. */
+    public void allowCommitsOn(String server) {
+        CheckedServer checked = checkedServer;
+        if (checked != null && checked.name().equals(server)) {
+            checkedServer = new CheckedServer(server, checked.group(), false);
+        }
+    }
+
+    boolean mayBeOnCopy() {
+        CheckedServer checked = checkedServer;
+        return checked != null && checked.mayBeCopy();
     }
 
     /** Whether this process's last check of the database was on another server, outside this one's group. False before its first check. */

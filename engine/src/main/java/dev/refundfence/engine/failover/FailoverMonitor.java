@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>The <em>binding</em> ({@link NamespaceBinding}) is Temporal's record of which database, the <em>owner</em>, holds the refunds of its
  * namespace. The <em>lease</em> is the time for which this process may send after a check. A <em>challenge</em> is a flag in the binding by
  * which an unadopted database asks whether the owner is still in use. If the owner's instances answer, the asking database is a copy, and
- * no failover took place.
+ * no failover took place. So an unadopted database takes commits only while the binding names its server.
  *
  * <p>Methods throw the store's exceptions, and {@link NamespaceBinding.UnavailableException}. Thread-safe.
  */
@@ -67,6 +67,8 @@ public final class FailoverMonitor {
     // When the newest seal that a check has seen was set; null once a check has found a database unsealed since.
     private @Nullable Instant sealedAt;
     private boolean lastBindingWriteFailed;
+    private @Nullable NamespaceBinding unansweredChallenge;
+    private long unansweredSinceNanos;
     private int stillInUseAnswerCount;
     private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
@@ -128,7 +130,11 @@ public final class FailoverMonitor {
         /** This is an old primary, and an operator has accepted another server in its place. This process must stop. */
         REPLACED,
         /** This database is a copy, and instances are still running on the original. This process must stop. */
-        ORIGINAL_IN_USE
+        ORIGINAL_IN_USE;
+
+        private boolean awaitsAdoption() {
+            return this == UNADOPTED || this == ON_ANOTHER_SERVER;
+        }
     }
 
     /** {@code ours} describes this database, and {@code owner} the one that Temporal has on record, if any. */
@@ -181,8 +187,9 @@ public final class FailoverMonitor {
             return found;
         }
         NamespaceBinding ours = found.ours();
-        if ((found.state() == State.UNADOPTED || found.state() == State.ON_ANOTHER_SERVER) && owner != null) {
+        if (found.state().awaitsAdoption() && owner != null) {
             askIfOriginalDatabaseIsInUse(entry, owner);
+            recordThisServerIfNobodyAnswers(entry, owner, ours, started);
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null
                 || owner.challenged()
@@ -212,6 +219,7 @@ public final class FailoverMonitor {
         lastBindingWriteFailed = false;
         if (written) {
             lastBinding = next;
+            transactions.allowCommitsOn(next.server());
         }
         return written;
     }
@@ -223,10 +231,28 @@ public final class FailoverMonitor {
         NamespaceBinding challenge = owner.withChallenge(bankTransfersSeen);
         if (!challenge.equals(owner) && replaceBinding(entry, challenge) && !owner.challenged()) {
             transactions.writeHousekeeping(sql -> {
+                Seal.allowOnPossibleCopy(sql);
                 DatabaseIdentityRow identity = DatabaseIdentityRow.lock(sql);
                 identity.recordCancelsLostUntil(settings.lease());
                 return identity.save();
             });
+        }
+    }
+
+    // Lets this server take commits once the challenge has stood unanswered for a lease. Silence does not prove that
+    // the
+    // original is gone, so Temporal first gets a heartbeat that only this database has. Example: this copy acknowledges
+    // the webhook of a chargeback, and the address is then led back. The original lacks the heartbeat, so it needs an
+    // adoption, which opens a webhook gap.
+    private void recordThisServerIfNobodyAnswers(
+            NamespaceBinding.VersionedBinding entry, NamespaceBinding owner, NamespaceBinding ours, long readAtNanos) {
+        if (!Objects.equals(lastBinding, unansweredChallenge)) {
+            unansweredChallenge = lastBinding;
+            unansweredSinceNanos = System.nanoTime();
+        } else if (owner.challenged()
+                && !owner.server().equals(ours.server())
+                && readAtNanos - unansweredSinceNanos >= settings.lease().toNanos()) {
+            replaceBinding(entry, owner.withHeartbeatOf(ours));
         }
     }
 
@@ -354,7 +380,12 @@ public final class FailoverMonitor {
                 && !owner.challenged()
                 && !identity.containsHeartbeatOf(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
-        var checked = new Transactions.CheckedServer(identity.server, identity.group);
+        NamespaceBinding lastRead = entry == null ? lastBinding : owner;
+        NamespaceBinding newest = ownerAfterSwitch == null ? lastRead : ownerAfterSwitch;
+        boolean mayBeCopy = identity.state().awaitsAdoption()
+                && newest != null
+                && !newest.server().equals(identity.server);
+        var checked = new Transactions.CheckedServer(identity.server, identity.group, mayBeCopy);
         Transactions.afterCommit(sql, () -> transactions.setCheckedServer(checked));
         if (identity.state() != State.ON_ANOTHER_SERVER) {
             others.markSilentInstancesGone(sql);
@@ -515,9 +546,12 @@ public final class FailoverMonitor {
      */
     public boolean pauseSendsIfDatabaseAwaitsOperator(String provider) {
         // Read under the row's lock, or an outdated reading could pause the sends that an operator has just resumed.
-        return transactions.run(sql -> DatabaseIdentityRow.lock(sql).row.getUnadopted()
-                ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
-                : TransactionResult.rollBack(false));
+        return transactions.run(sql -> {
+            Seal.allowOnPossibleCopy(sql);
+            return DatabaseIdentityRow.lock(sql).row.getUnadopted()
+                    ? ProviderControls.pauseAutomatically(sql, PAUSE_REASON, provider)
+                    : TransactionResult.rollBack(false);
+        });
     }
 
     /**

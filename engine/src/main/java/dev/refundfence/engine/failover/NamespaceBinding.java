@@ -70,6 +70,12 @@ public record NamespaceBinding(
         return challenged && seal != null;
     }
 
+    /** This record with the server and the heartbeat of {@code other}. Every database that lacks that heartbeat then needs an adoption. */
+    NamespaceBinding withHeartbeatOf(NamespaceBinding other) {
+        return new NamespaceBinding(
+                tables, other.server, epoch, other.instance, other.beat, transfers, challenged, seal, moves);
+    }
+
     NamespaceBinding withSeal(String token) {
         return new NamespaceBinding(tables, server, epoch, instance, beat, transfers, challenged, token, moves);
     }

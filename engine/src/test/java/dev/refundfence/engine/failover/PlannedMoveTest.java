@@ -480,7 +480,7 @@ class PlannedMoveTest {
     private FailoverMonitor instanceThatMissesTheSeal() {
         FailoverMonitor unaware = anotherInstance();
         unaware.check();
-        unaware.transactions.setCheckedServer(new Transactions.CheckedServer("the old server", null));
+        unaware.transactions.setCheckedServer(new Transactions.CheckedServer("the old server", null, false));
         return unaware;
     }
 

@@ -2,6 +2,7 @@ package dev.refundfence.engine.failover;
 
 import static dev.refundfence.engine.failover.FailoverMonitor.State.INTACT;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.ON_ANOTHER_SERVER;
+import static dev.refundfence.engine.failover.FailoverMonitor.State.ORIGINAL_IN_USE;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.REPLACED;
 import static dev.refundfence.engine.failover.FailoverMonitor.State.UNADOPTED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.types.BeginAnswer;
@@ -186,6 +188,97 @@ class UnannouncedMoveTest {
         }
 
         assertThat(first.check().state()).isEqualTo(UNADOPTED);
+    }
+
+    /** Temporal's record names the old server too. Only the first instance runs on. */
+    private void addressLeadsToAnotherServer() {
+        second.onShutdown();
+        serverChanges();
+        NamespaceBinding owner = Objects.requireNonNull(temporal.read().owner());
+        oldServerRecords(owner.instance(), owner.beat());
+    }
+
+    private void oldServerRecords(String instance, long beat) {
+        String tables = Objects.requireNonNull(temporal.read().owner()).tables();
+        temporal.replace(
+                temporal.read(), new NamespaceBinding(tables, "the old server", 0, instance, beat, 0, false, null, 0));
+    }
+
+    /** The first instance, for which a lease passes between any two checks. */
+    private FailoverMonitor firstWithoutLease() {
+        return new FailoverMonitor(
+                store.transactions,
+                temporal,
+                new FailoverMonitor.Settings(Duration.ZERO, Duration.ofDays(30), Duration.ZERO, false));
+    }
+
+    private void assertAcknowledgesNothing() {
+        assertThatThrownBy(store::payment).isInstanceOf(DatabaseSealedException.class);
+    }
+
+    @Test
+    void copy_acknowledges_nothing_while_instances_on_the_original_answer() {
+        addressLeadsToAnotherServer();
+        FailoverMonitor onCopy = firstWithoutLease();
+
+        for (int beat = 1; beat <= 2; beat++) {
+            onCopy.check();
+            assertAcknowledgesNothing();
+            oldServerRecords("on the original", beat);
+        }
+
+        assertThat(onCopy.check().state()).isEqualTo(ORIGINAL_IN_USE);
+        assertAcknowledgesNothing();
+    }
+
+    @Test
+    void new_server_acknowledges_nothing_for_a_lease_unless_it_is_adopted() {
+        addressLeadsToAnotherServer();
+        first.check();
+        first.check();
+        temporal.isAway = true;
+        assertThatThrownBy(first::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
+        temporal.isAway = false;
+        assertAcknowledgesNothing();
+        assertThat(first.pauseSendsIfDatabaseAwaitsOperator("ledger")).isTrue();
+
+        assertThat(first.adopt(ADA, false)).isEqualTo(ON_ANOTHER_SERVER);
+
+        assertThat(send(store.accepted())).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void new_server_accepts_requests_after_a_lease_without_an_answer_and_its_adoption_doubts_none() {
+        addressLeadsToAnotherServer();
+        FailoverMonitor moved = firstWithoutLease();
+        moved.check();
+        moved.check();
+
+        long queued = store.accepted();
+
+        assertThat(first.adopt(ADA, false)).isEqualTo(ON_ANOTHER_SERVER);
+        first.check();
+        assertThat(send(queued)).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void original_needs_an_adoption_if_a_copy_may_have_acknowledged_something(boolean hasCopyTakenCommits) {
+        addressLeadsToAnotherServer();
+        FailoverMonitor onCopy = firstWithoutLease();
+        String server = onCopy.check().ours().server();
+        if (hasCopyTakenCommits) {
+            onCopy.check();
+            store.payment();
+        }
+
+        // From here on, the test's server plays the original, and the instance has been restarted.
+        store.asOwner("UPDATE heartbeats SET beat = 1, server = '%s' WHERE instance = '%s'"
+                .formatted(server, store.transactions.witnesses().instance()));
+        store.asOwner("UPDATE database_identity SET unadopted = FALSE, server_changed_at = NULL, checked_until = NULL");
+
+        assertThat(monitor(new Transactions(store.pool)).check().state())
+                .isEqualTo(hasCopyTakenCommits ? UNADOPTED : INTACT);
     }
 
     @Test
