@@ -42,8 +42,8 @@ public record PaymentReadQuota(Transactions transactions) {
         });
     }
 
-    /** Counts an HTTP request that was made without a reservation, so that later queries wait for it. */
-    public void countMadeRequest(String provider, double requestsPerSecond) {
-        var unused = reserve(provider, requestsPerSecond, 1, ChronoUnit.FOREVER.getDuration());
+    /** Counts HTTP requests that were made without a reservation, so that later queries wait for them. */
+    public void countMadeRequests(String provider, double requestsPerSecond, int requests) {
+        var unused = reserve(provider, requestsPerSecond, requests, ChronoUnit.FOREVER.getDuration());
     }
 }

@@ -529,9 +529,8 @@ public final class Registrations {
         if (found != null && found.captured().minor() == 0) {
             throw refusalOfUnpaidPayment();
         }
-        // Unless the payment has no refunds, the adapter may have listed them with a second request.
-        if (found != null && !Objects.equals(found.refundedMinor(), 0L)) {
-            readQuota.countMadeRequest(ref.provider(), share * currentRateLimit(ref.provider()));
+        if (found != null && found.requests() > 1) {
+            readQuota.countMadeRequests(ref.provider(), share * currentRateLimit(ref.provider()), found.requests() - 1);
         }
         return found;
     }

@@ -54,6 +54,7 @@ class BatchReadsTest {
     private final List<Dispute> disputes = new ArrayList<>();
     private final List<String> unanswered = new ArrayList<>();
     private boolean isTotalSure = true;
+    private int requestsPerFind = 1;
     private long captured = 10_000;
     private Runnable beforeReply = () -> {};
 
@@ -70,7 +71,8 @@ class BatchReadsTest {
             if (!unanswered.isEmpty() && unanswered.remove(id)) {
                 throw new PaymentReadException(new NotSent("http_429"));
             }
-            return new FoundPayment(id, euros(captured), isTotalSure ? refunded.getOrDefault(id, 0L) : null);
+            return new FoundPayment(
+                    id, euros(captured), isTotalSure ? refunded.getOrDefault(id, 0L) : null, requestsPerFind);
         }
 
         @Override
@@ -119,8 +121,10 @@ class BatchReadsTest {
         assertThat(requests).hasSize(4);
     }
 
-    @Test
-    void the_list_of_a_payments_refunds_counts_against_the_quota() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void the_quota_counts_the_requests_that_the_adapter_has_made(int count) {
+        requestsPerFind = count;
         new ProviderControls(shop.store.transactions)
                 .change(LEDGER, new Change(null, 1.0, null), new AuditInfo("ann", "one request a second"));
         askProvider();
@@ -130,10 +134,11 @@ class BatchReadsTest {
         shop.checked(ANN, tickets(1));
 
         // The check has half of the limit, so each request takes two seconds of the quota.
+        Instant after = shop.store.transactions.read(DatabaseClock::read);
         assertThat(shop.store.transactions.<Instant>read(sql -> sql.fetchSingle(
                                 PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(LEDGER + "/reads"))
                         .getPermitsUsedUntil()))
-                .isAfter(before.plusSeconds(3));
+                .isBetween(before.plusSeconds(2L * count - 1), after.plusSeconds(2L * count));
     }
 
     @Test

@@ -75,11 +75,18 @@ public interface ProviderGateway {
      *     Zero for an unpaid or failed payment, except at a provider without idempotency keys
      * @param refundedMinor what has gone back to the customer, in minor units. Null if that is not sure, as after a dispute or while a
      *     refund is pending; a batch's check then calls {@link #readPayment}
+     * @param requests how many HTTP requests this answer took, which count against the rate limit
      */
     record FoundPayment(
             String providerPaymentId,
             Money captured,
-            @Nullable Long refundedMinor) {
+            @Nullable Long refundedMinor,
+            int requests) {
+
+        /** For an answer that took one request. */
+        public FoundPayment(String providerPaymentId, Money captured, @Nullable Long refundedMinor) {
+            this(providerPaymentId, captured, refundedMinor, 1);
+        }
 
         /** For a reply that does not show what is refunded. */
         public FoundPayment(String providerPaymentId, Money captured) {
@@ -114,6 +121,10 @@ public interface ProviderGateway {
                     ? null
                     : Long.valueOf(total.minor());
             return new FoundPayment(providerPaymentId, shown.captured(), refunded);
+        }
+
+        public FoundPayment withRequests(int count) {
+            return new FoundPayment(providerPaymentId, captured, refundedMinor, count);
         }
     }
 

@@ -63,9 +63,10 @@ class PaymentsWithAPastTest {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
 
-        // Only PayPal does not show the refunded total with the payment.
+        // Only PayPal does not show the refunded total with the payment. Stripe and Mollie list the refunds too.
+        int requests = name.matches("stripe|mollie") ? 2 : 1;
         assertThat(gateway.findPayment(payment))
-                .isEqualTo(new FoundPayment(payment, WHOLE, name.equals("paypal") ? null : PART.minor()));
+                .isEqualTo(new FoundPayment(payment, WHOLE, name.equals("paypal") ? null : PART.minor(), requests));
         assertThatThrownBy(() -> gateway.findPayment(fake.paymentId(2)))
                 .isInstanceOfSatisfying(
                         PaymentReadException.class,
@@ -211,7 +212,7 @@ class PaymentsWithAPastTest {
         start("paypal");
         var paypal = (FakePayPal) fake;
         String second = paypal.paymentId(2);
-        assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE, 0L));
+        assertThat(gateway.findPayment(paypal.orderOf(payment))).isEqualTo(new FoundPayment(payment, WHOLE, 0L, 3));
 
         paypal.captureInSameOrder(payment, second, PART.minor());
 

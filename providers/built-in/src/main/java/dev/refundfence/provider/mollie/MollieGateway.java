@@ -145,10 +145,14 @@ final class MollieGateway extends HttpGateway {
         boolean wasChargedBack =
                 amountOrZero(payment, "amountChargedBack", captured).minor() > 0;
         long refunded = amountOrZero(payment, "amountRefunded", captured).minor();
+        if (wasChargedBack || refunded == 0) {
+            return new FoundPayment(id, captured, wasChargedBack ? null : Long.valueOf(0));
+        }
         List<ProviderEvent> refunds = new ArrayList<>();
-        return !wasChargedBack && (refunded == 0 || fetchRefundsInto(paymentPath(id), refunds))
+        FoundPayment found = fetchRefundsInto(paymentPath(id), refunds)
                 ? FoundPayment.of(id, captured, refunded, refunds)
                 : new FoundPayment(id, captured);
+        return found.withRequests(2);
     }
 
     @Override

@@ -128,7 +128,8 @@ final class PayPalGateway extends HttpGateway {
             return PayPalPayment.parseFoundPayment(id, http);
         }
         String captureId = PayPalPayment.onlyCaptureOf(id, asOrder);
-        return PayPalPayment.parseFoundPayment(captureId, api.get(capturePath(captureId)));
+        return PayPalPayment.parseFoundPayment(captureId, api.get(capturePath(captureId)))
+                .withRequests(3);
     }
 
     @Override

@@ -124,9 +124,13 @@ final class StripePayments {
                         && (refunded == 0 || charge.uncapturedAmount() == 0)
                 ? StripeAmounts.fromWire(refunded, captured.currency())
                 : null;
-        return total != null && (total.minor() == 0 || fetchAndAddRefunds())
+        if (total == null || total.minor() == 0) {
+            return new FoundPayment(storedId, captured, total == null ? null : Long.valueOf(0));
+        }
+        FoundPayment found = fetchAndAddRefunds()
                 ? FoundPayment.of(storedId, captured, total.minor(), listedRefundsAsEvents())
                 : new FoundPayment(storedId, captured);
+        return found.withRequests(2);
     }
 
     // They get no PaymentHint, because a hint would make the application read this payment again.
