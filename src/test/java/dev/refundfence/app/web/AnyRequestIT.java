@@ -13,26 +13,39 @@ import dev.refundfence.services.StackPlan;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Sends authenticated requests that schemathesis generates from each OpenAPI document, to a stack of its own. Every response must match
  * the document, and none may be a server error. For another seed: {@code -Drefunds.seed=N}.
+ *
+ * <p>Operations that would keep later requests from their work come last.
  */
 @Tag("service")
 @Tag("long")
 @Tag("files")
+@TestMethodOrder(OrderAnnotation.class)
 class AnyRequestIT {
 
     private static final String SEED = System.getProperty("refunds.seed", "20261217");
     private static final int EXAMPLES = Integer.getInteger("refunds.examples", 100);
     private static final String CHECKS =
             "not_a_server_error,status_code_conformance,content_type_conformance,response_schema_conformance";
+
+    // After these nothing is sent any more, or the payment that all paths name is gone.
+    private static final List<String> PAUSE_AND_ERASE = List.of("changeProviderControls", "erasePayment");
+    // After these every write gets 503, or the database waits for an adoption.
+    private static final List<String> SEAL_AND_UNSEAL = List.of("sealDatabase", "unsealDatabase");
 
     private static Path schemathesis;
     private static Stack stack;
@@ -64,8 +77,9 @@ class AnyRequestIT {
     }
 
     @Test
+    @Order(1)
     void any_request_of_a_caller_is_answered_as_documented() throws Exception {
-        run("/v3/api-docs", Map.of("REFUNDS_SECRET", shop.secret()));
+        run("/v3/api-docs", Map.of("REFUNDS_SECRET", shop.secret()), List.of());
 
         assertThat(shop.get("/v1/refunds").body().path("items"))
                 .as("requests got past the door")
@@ -73,13 +87,38 @@ class AnyRequestIT {
     }
 
     @Test
+    @Order(2)
     void any_request_of_an_operator_is_answered_as_documented() throws Exception {
-        var ann = stack.operators().first();
-
-        run("/operator/v1/api-docs", Map.of("REFUNDS_OPERATOR", ann.name(), "REFUNDS_SECRET", ann.secret()));
+        runAsOperator(
+                "exclude",
+                Stream.concat(PAUSE_AND_ERASE.stream(), SEAL_AND_UNSEAL.stream())
+                        .toList());
     }
 
-    private static void run(String document, Map<String, String> login) throws Exception {
+    @Test
+    @Order(3)
+    void any_request_to_pause_or_erase_is_answered_as_documented() throws Exception {
+        runAsOperator("include", PAUSE_AND_ERASE);
+    }
+
+    @Test
+    @Order(4)
+    void any_request_to_seal_or_unseal_is_answered_as_documented() throws Exception {
+        runAsOperator("include", SEAL_AND_UNSEAL);
+    }
+
+    private static void runAsOperator(String filter, List<String> operationIds) throws Exception {
+        var ann = stack.operators().first();
+
+        run(
+                "/operator/v1/api-docs",
+                Map.of("REFUNDS_OPERATOR", ann.name(), "REFUNDS_SECRET", ann.secret()),
+                operationIds.stream()
+                        .map(id -> "--" + filter + "-operation-id=" + id)
+                        .toList());
+    }
+
+    private static void run(String document, Map<String, String> login, List<String> filters) throws Exception {
         boolean isOperator = login.containsKey("REFUNDS_OPERATOR");
         Path folder = file("hooks.py").getParent();
         ProcessBuilder program = new ProcessBuilder(
@@ -91,6 +130,7 @@ class AnyRequestIT {
                 "--max-examples=" + EXAMPLES,
                 "--seed=" + SEED,
                 "--no-color");
+        program.command().addAll(filters);
         if (isOperator) {
             program.command().add(1, "--config-file=operator.toml");
         }
