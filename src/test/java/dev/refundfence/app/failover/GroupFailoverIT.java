@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.FailoverScene;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -12,7 +15,10 @@ import dev.refundfence.services.Instance;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Router;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.grpc.StatusRuntimeException;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowException;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
@@ -258,8 +264,28 @@ class GroupFailoverIT {
 
     private static void ask(RefundClient client, List<String> names) {
         for (String name : names) {
-            scene.request(client, name);
+            try {
+                scene.request(client, name);
+            } catch (AssertionError notAccepted) {
+                printRunOf(name);
+                throw notAccepted;
+            }
             FailoverScene.pause();
+        }
+    }
+
+    // The servers' logs are deleted with the scene. This shows whether Temporal has handed the run's task to a worker.
+    private static void printRunOf(String name) {
+        System.out.println("state of " + name + ": "
+                + scene.query("SELECT MAX(state) FROM refund_jobs WHERE operation_key = '" + name + "'"));
+        String id = WorkflowIds.forRefund(
+                new RefundKey(new Caller(scene.stack.caller().caller()), new OperationKey(name)));
+        WorkflowClient client = WorkflowClient.newInstance(stubs);
+        try {
+            System.out.println(client.newUntypedWorkflowStub(id).describe().getRawDescription());
+            System.out.println(client.fetchHistory(id).toJson(false));
+        } catch (WorkflowException | StatusRuntimeException notShown) {
+            System.out.println("Temporal does not show " + id + ": " + notShown);
         }
     }
 }
