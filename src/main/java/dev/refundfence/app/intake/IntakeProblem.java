@@ -80,7 +80,8 @@ enum IntakeProblem implements ProblemCode {
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
      * Too little is left of the payment for now: another refund awaits its approval, or a webhook, a file or one operator says that money
-     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund. Retry later, with the same key.
+     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund
+     * or during a webhook gap. Retry later, with the same key.
      */
     BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     /**

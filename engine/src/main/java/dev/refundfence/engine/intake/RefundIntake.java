@@ -446,7 +446,7 @@ public final class RefundIntake {
             ValidRefundRequest request, @Nullable RefusalCode refusalOfAll) {}
 
     /** Works out the amount of a single request for all that is left. A batch's line has the amount that its preview has shown. */
-    private static Resolved resolveAll(LockedPayment payment, ValidRefundRequest request, @Nullable String operator) {
+    private Resolved resolveAll(LockedPayment payment, ValidRefundRequest request, @Nullable String operator) {
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
         if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
@@ -459,12 +459,23 @@ public final class RefundIntake {
         if (lostSend > 0 && mayRepeatRequestLostInFailover(payment, lostSend, operator, null)) {
             return new Resolved(request.asAll(lostSend), null);
         }
-        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
+        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row)) || (left == 0 && mayLackWebhooks(payment))) {
             return new Resolved(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
         }
         return left == 0
                 ? new Resolved(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
                 : new Resolved(request.asAll(left), null);
+    }
+
+    /**
+     * Whether the balance rests on webhooks alone, and a failover may have lost some. For example, a refund of 100.00 came back at Adyen,
+     * and "all" paid it again. If both webhooks and that request are lost, nothing seems left, and a refusal would say that it is unpaid.
+     */
+    private boolean mayLackWebhooks(LockedPayment payment) {
+        String provider = payment.row().getProvider();
+        ProviderContract contract = contracts.apply(provider);
+        return (contract == null || !contract.capabilities().readsPayment())
+                && LostCommits.mayHaveLostWebhooks(payment.sql, provider);
     }
 
     /**
@@ -727,7 +738,7 @@ public final class RefundIntake {
                         + ADVICE_AFTER_BALANCE_CHANGED;
             case BALANCE_UNDECIDED ->
                 (isForAll
-                                ? "all: what is left of the payment is not known yet, because another refund is open or is"
+                                ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
                                 : "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is")
                         + " reported and not confirmed; nothing was stored: ask again later with the same key";
             default ->

@@ -79,6 +79,15 @@ public record LostCommits(
                         DATABASE_IDENTITY.SERVER.ne(SERVER_NAME)));
     }
 
+    /** Whether that provider's webhook gap is open, or may open when operators adopt the database. Runs one query. */
+    public static boolean mayHaveLostWebhooks(DSLContext sql, String provider) {
+        return sql.fetchValue(DSL.or(
+                hasUnacceptedWebhookLoss(DSL.val(provider)),
+                DSL.exists(DSL.selectOne()
+                        .from(DATABASE_IDENTITY)
+                        .where(DATABASE_IDENTITY.UNADOPTED.isTrue().or(DATABASE_IDENTITY.SERVER.ne(SERVER_NAME))))));
+    }
+
     /** Reads what may be lost about this payment, and checks that the database still has this process's latest commits. Takes no lock. */
     public static LostCommits read(DSLContext sql, PaymentsRecord payment) {
         Witnesses witnesses = Transactions.of(sql).witnesses();

@@ -97,6 +97,35 @@ class BalanceAfterFailoverTest extends PaymentWithAPast {
     }
 
     @Test
+    void a_request_for_all_that_only_lost_webhooks_would_show_as_paid_is_undecided_until_they_come_again() {
+        work(accepted("first", 10_000));
+        provider.refunds.getFirst().status = Status.FAILED;
+        provider.make(providerKey("lost"), 10_000);
+        isReadable = false;
+        failOverTwoHoursAgoWithOpenGaps();
+
+        assertThat(askForAll("lost", null)).hasFieldOrPropertyWithValue("code", RefusalCode.BALANCE_UNDECIDED);
+
+        provider.refunds.forEach(this::webhook);
+        store.acceptGaps();
+        // Neither end tells the caller that the refund is unpaid.
+        assertThat(work(job(askForAll("lost", null)))).isIn("succeeded", "manual_review");
+        assertThat(paid()).containsExactly(0L, 10_000L);
+    }
+
+    @Test
+    void a_request_for_all_is_refused_once_the_gap_is_closed_or_a_read_shows_that_nothing_is_left() {
+        work(accepted("first", 10_000));
+        failOverTwoHoursAgoWithOpenGaps();
+        assertThat(askForAll("read", null)).hasFieldOrPropertyWithValue("code", RefusalCode.EXCEEDS_REFUNDABLE);
+
+        isReadable = false;
+        store.acceptGaps();
+
+        assertThat(askForAll("unread", null)).hasFieldOrPropertyWithValue("code", RefusalCode.EXCEEDS_REFUNDABLE);
+    }
+
+    @Test
     void a_request_for_more_than_the_payment_is_refused() {
         assertThat(ask("large", 10_001)).hasFieldOrPropertyWithValue("code", RefusalCode.EXCEEDS_REFUNDABLE);
     }

@@ -121,7 +121,8 @@ abstract class PaymentWithAPast {
 
     final OnePayment books = new OnePayment(store, provider);
     final Registrations registrations = new Registrations(store.transactions, new Providers(Map.of(LEDGER, provider)));
-    final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
+    final RefundRequests requests = new RefundRequests(
+            StoreFixture.intake(store.transactions, name -> provider.contract()), store.payments, registrations);
 
     @BeforeAll
     static void open() {
@@ -197,6 +198,11 @@ abstract class PaymentWithAPast {
 
     /** The database has lost commits, and new requests may still repeat lost ones. */
     static void failOverTwoHoursAgo() {
+        failOverTwoHoursAgoWithOpenGaps();
+        store.acceptGaps();
+    }
+
+    static void failOverTwoHoursAgoWithOpenGaps() {
         var watch = new FailoverMonitor(
                 store.transactions,
                 new InMemoryBindingStore(),
@@ -204,7 +210,6 @@ abstract class PaymentWithAPast {
         watch.check();
         store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
         watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        store.acceptGaps();
         store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until")
                 .map(column -> column + " = " + column + " - INTERVAL 2 HOUR")
                 .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
