@@ -69,6 +69,8 @@ public final class FailoverMonitor {
     private boolean lastBindingWriteFailed;
     private @Nullable NamespaceBinding unansweredChallenge;
     private long unansweredSinceNanos;
+    // The server that this process was using when another one took its place in the binding; null after an adoption.
+    private @Nullable String displacedServer;
     private int stillInUseAnswerCount;
     private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
@@ -176,6 +178,8 @@ public final class FailoverMonitor {
         try {
             entry = bindingStore.read();
         } catch (NamespaceBinding.UnavailableException unavailable) {
+            // The original's instances cannot answer meanwhile, so their silence says nothing.
+            unansweredChallenge = null;
             checkDatabase(null);
             throw unavailable;
         }
@@ -187,9 +191,21 @@ public final class FailoverMonitor {
             return found;
         }
         NamespaceBinding ours = found.ours();
+        if (!found.state().awaitsAdoption()) {
+            displacedServer = null;
+        }
         if (found.state().awaitsAdoption() && owner != null) {
             askIfOriginalDatabaseIsInUse(entry, owner);
-            recordThisServerIfNobodyAnswers(entry, owner, ours, started);
+            if (before != null
+                    && before.server().equals(ours.server())
+                    && !owner.server().equals(ours.server())) {
+                displacedServer = ours.server();
+                LOG.error("two database servers are in use, {} and {}: adopt one", ours.server(), owner.server());
+            }
+            // Otherwise two live servers would take turns, and each would acknowledge what the other lacks.
+            if (!ours.server().equals(displacedServer)) {
+                recordThisServerIfNobodyAnswers(entry, owner, ours, started);
+            }
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null
                 || owner.challenged()

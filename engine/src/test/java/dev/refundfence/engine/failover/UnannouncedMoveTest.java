@@ -232,6 +232,34 @@ class UnannouncedMoveTest {
     }
 
     @Test
+    void outage_of_temporal_is_not_taken_for_the_silence_of_the_original() {
+        addressLeadsToAnotherServer();
+        FailoverMonitor onCopy = firstWithoutLease();
+        onCopy.check();
+        temporal.isAway = true;
+        assertThatThrownBy(onCopy::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
+        temporal.isAway = false;
+
+        onCopy.check();
+
+        assertAcknowledgesNothing();
+    }
+
+    @Test
+    void server_whose_place_another_has_taken_does_not_take_it_back() {
+        second.onShutdown();
+        FailoverMonitor onOriginal = firstWithoutLease();
+        String tables = onOriginal.check().ours().tables();
+        temporal.replace(temporal.read(), new NamespaceBinding(tables, "the copy", 0, "other", 1, 0, true, null, 0));
+
+        assertThat(onOriginal.check().state()).isEqualTo(UNADOPTED);
+        onOriginal.check();
+        onOriginal.check();
+
+        assertAcknowledgesNothing();
+    }
+
+    @Test
     void new_server_acknowledges_nothing_for_a_lease_unless_it_is_adopted() {
         addressLeadsToAnotherServer();
         first.check();
