@@ -19,6 +19,15 @@ groups:
           summary: "{{ $labels.instance }} does not reach its database: it accepts and moves no refund"
           runbook: docs/how-to/runbook.md#refunddatabaseaway
 
+      # A forgotten seal, or an instance that stays on a possible copy. While no refund is due, no other alert shows it.
+      - alert: RefundDatabaseSealed
+        expr: refund_database_sealed == 1
+        for: 15m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} refuses requests and webhooks: its database is sealed, or may be a copy"
+          runbook: docs/how-to/runbook.md#refunddatabasesealed
+
       # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
       # A stuck batch has no provider.
       - alert: RefundsStandingStill

@@ -15,6 +15,7 @@ import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.http.Created;
+import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestNonce;
 import dev.refundfence.http.RequestProblem;
@@ -121,7 +122,7 @@ class RefundsController {
             PaymentsController.@Nullable PaymentBody payment,
             @Nullable Long amountMinor,
             @Nullable Boolean all,
-            @Nullable Long seenRefundableMinor,
+            @OmittedButNeverNull @Nullable Long seenRefundableMinor,
             String currency,
             @Nullable String reason,
             @Nullable Map<String, String> metadata,

@@ -9,6 +9,7 @@ import dev.refundfence.engine.report.BacklogCounts.Backlog.JobCount;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.sql.DatabaseFailedException;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -49,13 +51,15 @@ class BacklogGauges {
 
     @Autowired
     BacklogGauges(Transactions transactions, MeterRegistry registry) {
-        this(new BacklogCounts(transactions)::read, registry);
+        this(new BacklogCounts(transactions)::read, transactions::refusesCommits, registry);
     }
 
-    BacklogGauges(Supplier<Backlog> backlog, MeterRegistry registry) {
+    BacklogGauges(Supplier<Backlog> backlog, BooleanSupplier refusesCommits, MeterRegistry registry) {
         this.backlog = backlog;
         this.registry = registry;
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
+        Gauge.builder("refund.database.sealed", () -> refusesCommits.getAsBoolean() ? 1 : 0)
+                .register(registry);
     }
 
     // Fixed rate, because all fixed-delay tasks share one thread, which a long housekeeping task would block.

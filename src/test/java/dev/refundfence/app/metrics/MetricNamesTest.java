@@ -96,6 +96,7 @@ class MetricNamesTest {
                                         1,
                                         List.of(new LowBalance(
                                                 "ledger", "EUR", 2, 9_000, Instant.EPOCH, false, null)))),
+                        () -> false,
                         REGISTRY)
                 .refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));

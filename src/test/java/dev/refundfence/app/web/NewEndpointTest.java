@@ -120,7 +120,7 @@ class NewEndpointTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"amount_minor":5}         | paid 5
-            {"amount_minor":5.9}       | amount_minor is missing or must be an integer
+            {"amount_minor":5.9}       | amount_minor is missing or must be a whole number
             {"amount_minor":5,"all":1} | the field all is not known
             {"amount_minor":0}         | "amount_minor must be greater than 0","code":"body_invalid"
             ''                         | the body must be one JSON object

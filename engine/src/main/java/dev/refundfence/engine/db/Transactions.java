@@ -129,6 +129,11 @@ public final class Transactions extends TransactionRunner {
         }
     }
 
+    /** Whether this process refuses commits because its last check has found a seal, or a server that may be a copy. */
+    public boolean refusesCommits() {
+        return isSealInForce || mayBeOnCopy();
+    }
+
     boolean mayBeOnCopy() {
         CheckedServer checked = checkedServer;
         return checked != null && checked.mayBeCopy();

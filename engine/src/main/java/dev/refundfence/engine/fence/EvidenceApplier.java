@@ -71,7 +71,7 @@ public final class EvidenceApplier {
 
     /**
      * Call it after saving an outflow that operators have confirmed. If that settles an open refund, the refund gets one more look-up, and
-     * its worker completes it unless the provider says otherwise.
+     * its worker completes it unless a look-up shows it pending or failed.
      */
     public static void onOutflowConfirmedByOperators(DSLContext sql, Outflow confirmed) {
         Long refundId = confirmed.paysRefundId();

@@ -152,6 +152,7 @@ public final class FencedWrites {
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = combinedOutcome(refund, contract);
+        // Operators' confirmation completes the refund, unless a look-up shows it pending or failed.
         String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
         Decision decision = confirmed != null
                 ? new Decision.Complete(confirmed)

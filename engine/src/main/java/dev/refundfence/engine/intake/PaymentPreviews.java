@@ -64,7 +64,7 @@ public final class PaymentPreviews {
      * What has left an unregistered payment.
      *
      * @param minor what has gone back to the customer or is on its way, in minor units
-     * @param mayComeBack whether some of that is pending, or is listed although the provider's total lacks it
+     * @param mayComeBack whether some of that is pending, or is listed although the provider's total lacks it shortly after a refund
      */
     public record Refunded(long minor, boolean mayComeBack) {}
 
@@ -212,7 +212,7 @@ public final class PaymentPreviews {
         boolean isTotalBelowList = result.refundedMinor() != null && result.refundedMinor() < refundsMinor;
         return new Refunded(
                 refundsMinor + chargebacks.mapToLong(Money::minor).sum(),
-                isTotalBelowList
+                (isTotalBelowList && registrations.includesRecentRefund(provider, listed))
                         || listed.stream().anyMatch(refund -> !refund.status().hasEnded()));
     }
 

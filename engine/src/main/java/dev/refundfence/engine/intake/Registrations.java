@@ -9,6 +9,7 @@ import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.calls.PaymentReader;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
@@ -23,11 +24,13 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,6 +61,7 @@ public final class Registrations {
     // One read of a payment takes this many HTTP requests at Stripe, which needs the most.
     private static final int REQUESTS_PER_PAYMENT_READ = 4;
 
+    private final Transactions transactions;
     private final Payments payments;
     private final PaymentIntake intake;
     private final Providers providers;
@@ -68,6 +72,7 @@ public final class Registrations {
     private final Map<String, Semaphore> callSlotsByProvider = new ConcurrentHashMap<>();
 
     public Registrations(Transactions transactions, Providers providers) {
+        this.transactions = transactions;
         this.payments = new Payments(transactions);
         this.intake = new PaymentIntake(transactions);
         this.providers = providers;
@@ -427,6 +432,16 @@ public final class Registrations {
                 providers.get(payment.providerRef().provider()).contract();
         return payments.exceedsTotalAfterRecentRefund(
                 payment, totalMinor, contract.timeLimits().unknownFor());
+    }
+
+    /** Whether one of these refunds is younger than the provider's time limit for unknown outcomes, or of unknown age. */
+    boolean includesRecentRefund(String provider, List<ReportedRefund> listed) {
+        Duration unknownFor = providers.get(provider).contract().timeLimits().unknownFor();
+        Instant start = transactions.read(DatabaseClock::read).minus(unknownFor);
+        return listed.stream().anyMatch(refund -> {
+            Instant created = refund.createdNoLaterThan();
+            return created == null || !created.isBefore(start);
+        });
     }
 
     private Payment resolvePayment(ValidPaymentRequest request) {

@@ -314,6 +314,17 @@ class SellersTest {
         assertThat(askForAll()).isInstanceOf(AcceptAnswer.Accepted.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"23, true", "25, false"})
+    void a_line_for_all_of_an_unregistered_payment_is_undecided_for_at_most_a_day(int hours, boolean isUndecided) {
+        stripe.capture("pi_1", 10_000, "EUR");
+        stripe.refundByOtherSystemAgo("pi_1", 500, Duration.ofDays(3));
+        stripe.refundByOtherSystemAgo("pi_1", 2_500, Duration.ofHours(hours));
+        stripe.leaveOutOfAmountRefunded("pi_1", 2_500);
+
+        assertThat("balance_undecided".equals(checkLineForAll("rest").code())).isEqualTo(isUndecided);
+    }
+
     private LineResult checkLineForAll(String key) {
         var line = new BatchLine.Request(
                 new OperationKey(key), "order-1", null, "EUR", payment(1, CLUB), null, Map.of(), Map.of());

@@ -107,7 +107,7 @@ enum Guard {
     HINT_IS_LOOKED_UP(
             Violation.BOOKED_WRONG,
             one(REPLAYS, Fault.HINT),
-            "No refund is closed on a hint until a look-up confirms it.",
+            "No refund is closed on a hint until a look-up confirms it, or two operators do with `confirm_outflow`.",
             "A false hint closes a refund that was never sent."),
     EVERY_WRITE_APPLIES_EVIDENCE(
             Violation.STUCK,

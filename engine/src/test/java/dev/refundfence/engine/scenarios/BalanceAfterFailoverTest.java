@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,8 +109,12 @@ class BalanceAfterFailoverTest extends PaymentWithAPast {
 
         provider.refunds.forEach(this::webhook);
         store.acceptGaps();
-        // Neither end tells the caller that the refund is unpaid.
-        assertThat(work(job(askForAll("lost", null)))).isIn("succeeded", "manual_review");
+        long repeated = job(askForAll("lost", null));
+
+        // The webhook came before the repeat, so it counts as outside money. Operators answer confirm_succeeded.
+        assertThat(work(repeated)).isEqualTo("manual_review");
+        assertThat(store.rows.job(repeated).getReviewReason()).isEqualTo(ReviewReason.EXCEEDS_REFUNDABLE);
+        assertThat(sentTo).as("only the first refund's send").hasSize(1);
         assertThat(paid()).containsExactly(0L, 10_000L);
     }
 

@@ -1,6 +1,7 @@
 package dev.refundfence.http;
 
 import dev.refundfence.core.OperationKey;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -74,7 +75,24 @@ public final class StrictJson {
         if (value == null) {
             throw invalid("the body must be a JSON object, not null");
         }
+        if (value instanceof Record) {
+            refuseExplicitNulls(text, value.getClass());
+        }
         return value;
+    }
+
+    // The record cannot tell null from an omitted field, and Jackson's Nulls.FAIL would refuse both.
+    private static void refuseExplicitNulls(String text, Class<?> type) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            if (!component.isAnnotationPresent(OmittedButNeverNull.class)) {
+                continue;
+            }
+            String field = snakeCase(component.getName());
+            if (JSON.readTree(text).path(field).isNull()) {
+                throw invalid("the field " + field + " must not be null: give " + expectedForm(component.getType())
+                        + ", or leave the field out to go without its check");
+            }
+        }
     }
 
     /** The problem for an invalid body; {@code detail} names the field and what it must be. */
@@ -137,8 +155,8 @@ public final class StrictJson {
     }
 
     private static String expectedForm(Class<?> type) {
-        if (type == long.class || type == int.class) {
-            return "an integer without quotes, fraction or exponent, and in range";
+        if (type == long.class || type == int.class || type == Long.class || type == Integer.class) {
+            return "a whole number without quotes, fraction or exponent, and in range";
         }
         return type == String.class ? "a text in quotes" : "of another kind, see the documentation";
     }

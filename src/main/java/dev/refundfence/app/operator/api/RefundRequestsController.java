@@ -2,6 +2,7 @@ package dev.refundfence.app.operator.api;
 
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.StrictJson;
 import java.security.Principal;
 import java.util.Map;
@@ -47,7 +48,7 @@ class RefundRequestsController {
             String paymentId,
             @Nullable Long amountMinor,
             @Nullable Boolean all,
-            @Nullable Long seenRefundableMinor,
+            @OmittedButNeverNull @Nullable Long seenRefundableMinor,
             String currency,
             @Nullable String reason,
             @Nullable Map<String, Object> providerFields) {}

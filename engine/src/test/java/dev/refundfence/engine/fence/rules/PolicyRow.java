@@ -357,7 +357,7 @@ enum PolicyRow {
             """),
     UNKNOWN_LOOK_UP(
             "Unknown",
-            "after a look-up, within `unknown-for`, unless only a resend can ask: look up again with backoff",
+            "after a look-up, within `unknown-for`, unless only a resend can ask or operators have confirmed the payout: look up again with backoff",
             "reschedule reconcile",
             """
             after a look-up                       | send 0 unknown, look-up 60 unknown                                   | unknown | usual | 61           | reschedule reconcile 1.0s
@@ -368,7 +368,11 @@ enum PolicyRow {
             limit from the first send, not claim  | claim-send 0, send 5000 unknown, look-up 5060 unknown                | unknown | usual | 12199.999999 | reschedule reconcile 1.0s
             no look-up and a send open            | send 0 unknown, look-up 60 unknown                                   | unknown | mute  | 61           | reschedule reconcile 1.0s
             """),
-    UNKNOWN_TOO_LONG("Unknown", "after a look-up: `unknown-for` has passed", "review outcome_unknown", """
+    UNKNOWN_TOO_LONG(
+            "Unknown",
+            "after a look-up: `unknown-for` has passed, and operators have not confirmed the payout",
+            "review outcome_unknown",
+            """
             limit reached                      | send 0 unknown, look-up 7199 unknown | unknown | usual | 7200 | review outcome_unknown
             nothing sent: from the first look-up | claim-send 0, look-up 60 unknown | unknown | usual | 7260 | review outcome_unknown
             no look-up, open for too long      | send 0 unknown, look-up 60 unknown | unknown | blind | 7200 | review outcome_unknown
