@@ -43,7 +43,12 @@ public final class Blocked {
 
     /** Returns once {@code call} waits for a lock that another session holds. Fails if the call ends first. */
     public static void untilWaiting(StoreFixture store, Future<?> call) {
-        while (!store.transactions.read(Blocked::isSomebodyWaiting)) {
+        untilWaiting(store, call, "%");
+    }
+
+    /** For a call that runs other locking statements first: only a statement that is {@code LIKE} this pattern counts. */
+    public static void untilWaiting(StoreFixture store, Future<?> call, String statement) {
+        while (!store.transactions.read(sql -> isSomebodyWaiting(sql, statement))) {
             if (call.isDone()) {
                 throw new AssertionError("it needed no lock that is held: " + call);
             }
@@ -52,7 +57,7 @@ public final class Blocked {
     }
 
     private static void awaitWaiting(DSLContext sql) {
-        while (!isSomebodyWaiting(sql)) {
+        while (!isSomebodyWaiting(sql, "%")) {
             Thread.onSpinWait();
         }
     }
@@ -60,11 +65,11 @@ public final class Blocked {
     // A user sees its own sessions: the locking statement is in the list from when it starts, so its own clock is fixed
     // by then, and it cannot leave the list while another session holds the row. It is also listed while it is only
     // prepared.
-    private static boolean isSomebodyWaiting(DSLContext sql) {
+    private static boolean isSomebodyWaiting(DSLContext sql, String statement) {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
-                + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query')"
+                + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query') AND info LIKE ?"
                 + " AND (info LIKE '%for update%' OR info LIKE 'update %'"
                 + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%')";
-        return sql.fetchSingle(waiting).get(0, Long.class) > 0;
+        return sql.fetchSingle(waiting, statement).get(0, Long.class) > 0;
     }
 }

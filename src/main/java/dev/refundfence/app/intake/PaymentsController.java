@@ -14,6 +14,7 @@ import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.http.Created;
+import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
@@ -155,7 +156,7 @@ class PaymentsController {
     record DisputeBody(
             boolean disputed,
             @Nullable String lostDisputeId,
-            @Nullable Long lostMinor) {}
+            @OmittedButNeverNull @Nullable Long lostMinor) {}
 
     /**
      * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to

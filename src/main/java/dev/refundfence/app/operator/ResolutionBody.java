@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
 import java.util.stream.Collectors;
@@ -33,7 +34,7 @@ public record ResolutionBody(
         @Nullable String evidence,
         @Nullable String reason,
         @Nullable String providerRefundId,
-        @Nullable Long movedMinor,
+        @OmittedButNeverNull @Nullable Long movedMinor,
         @Nullable String movedCurrency,
         @Nullable Long outflow,
         @Nullable Long caseId,

@@ -231,6 +231,8 @@ public final class FailoverMonitor {
     /** Overwrites Temporal's record unless another instance has changed it since {@code entry} was read; then returns false. */
     private boolean replaceBinding(NamespaceBinding.VersionedBinding entry, NamespaceBinding next) {
         lastBindingWriteFailed = true;
+        // If this write fails, the original's answer may have failed too, so the wait for it begins again.
+        unansweredChallenge = null;
         boolean written = bindingStore.replace(entry, next);
         lastBindingWriteFailed = false;
         if (written) {

@@ -52,21 +52,17 @@ class InterruptedStatementTest {
                 // InnoDB ends a deadlock by rolling back the transaction that has written less, which is the waiter.
                 holder.execute("UPDATE payments SET read_version = read_version + 1");
                 holder.execute("UPDATE outbox_events SET type = 'changed'");
-                var hasOther = new CompletableFuture<Boolean>();
                 var waiter = CompletableFuture.supplyAsync(
                         () -> catchThrowable(() -> {
                             transactions.beginRequest(pool);
                             transactions.read(sql -> {
                                 sql.fetch("SELECT id FROM refund_jobs WHERE id = ? LOCK IN SHARE MODE", other);
-                                hasOther.complete(true);
                                 return lock(sql, busy);
                             });
                         }),
                         Thread::startVirtualThread);
                 if (interruption != Interruption.LOCK_TIME_OUT) {
-                    // The first statement waits for nobody, and must not be taken for the second.
-                    CompletableFuture.anyOf(hasOther, waiter).join();
-                    Blocked.untilWaiting(store, waiter);
+                    Blocked.untilWaiting(store, waiter, "SELECT STRAIGHT_JOIN%");
                     holder.execute(
                             interruption == Interruption.DEADLOCK
                                     ? "UPDATE refund_jobs SET permits = 1 WHERE id = " + other

@@ -231,14 +231,17 @@ class UnannouncedMoveTest {
         assertAcknowledgesNothing();
     }
 
-    @Test
-    void outage_of_temporal_is_not_taken_for_the_silence_of_the_original() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void outage_of_temporal_is_not_taken_for_the_silence_of_the_original(boolean stillReads) {
         addressLeadsToAnotherServer();
         FailoverMonitor onCopy = firstWithoutLease();
         onCopy.check();
-        temporal.isAway = true;
+        temporal.isAway = !stillReads;
+        temporal.isReadOnly = stillReads;
         assertThatThrownBy(onCopy::check).isInstanceOf(NamespaceBinding.UnavailableException.class);
         temporal.isAway = false;
+        temporal.isReadOnly = false;
 
         onCopy.check();
 

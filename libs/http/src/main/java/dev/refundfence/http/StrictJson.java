@@ -90,7 +90,7 @@ public final class StrictJson {
             String field = snakeCase(component.getName());
             if (JSON.readTree(text).path(field).isNull()) {
                 throw invalid("the field " + field + " must not be null: give " + expectedForm(component.getType())
-                        + ", or leave the field out to go without its check");
+                        + ", or leave the field out");
             }
         }
     }
