@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a file of refunds line by line, in our own format or as a {@link MappedExport} (docs/how-to/submit-files.md). A wrong value makes its
+ * Reads a file of refunds line by line, in our own format or as a {@link MappedExport} (docs/reference/refund-files.md). A wrong value makes its
  * line {@link BatchLine.Invalid}. Damage to the file itself, such as a cut-off end, throws a {@link RefusedFileException} from the
  * constructor or from {@link #next}. Not thread-safe.
  */

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.NestedTransactionNotSupportedException;
 
-/** Every call of {@link Refunds} is sent or throws, as the table in docs/how-to/spring-boot.md says. The fake service's records decide. */
+/** Every call of {@link Refunds} is sent or throws, as the table in sends-or-throws.txt says. The fake service's records decide. */
 @Tag("service")
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -144,7 +144,7 @@ class SendsOrThrowsTest {
 
     @ParameterizedTest
     @MethodSource("ways")
-    void a_call_is_sent_or_throws_as_the_guide_says(Way way) throws IOException {
+    void a_call_is_sent_or_throws_as_the_table_says(Way way) throws IOException {
         List<String> cells = new ArrayList<>();
         for (boolean jpa : List.of(false, true)) {
             for (boolean autoCommit : List.of(true, false)) {
@@ -157,7 +157,8 @@ class SendsOrThrowsTest {
         String row = "| " + way.name() + " | " + String.join(" | ", cells) + " |";
         System.out.println(row);
 
-        assertThat(Files.readAllLines(Folders.home().resolve("docs/how-to/spring-boot.md")))
+        assertThat(Files.readAllLines(
+                        Folders.home().resolve("clients/spring-boot-starter/src/test/resources/sends-or-throws.txt")))
                 .filteredOn(line -> line.startsWith("| " + way.name() + " |"))
                 .containsExactly(row);
     }

@@ -1,4 +1,4 @@
-/** Reads text and CSV input files by the rules in docs/how-to/submit-files.md. */
+/** Reads text and CSV input files by the rules in docs/reference/refund-files.md. */
 @NullMarked
 package dev.refundfence.csv;
 
