@@ -30,9 +30,8 @@ public final class RequestSecurityChecks {
         boolean isForwarded = request.getHeader("X-Forwarded-For") != null || request.getHeader("Forwarded") != null;
         return request.isSecure() || (from != null && from.isLoopbackAddress() && !isForwarded)
                 ? null
-                : OperatorProblem.HTTPS_REQUIRED.toProblem(
-                        "passwords are taken only over https or from this machine;"
-                                + " behind a TLS proxy set server.forward-headers-strategy=native (docs/explanation/security.md)");
+                : OperatorProblem.HTTPS_REQUIRED.toProblem("passwords are taken only over https or from this machine;"
+                        + " behind a TLS proxy set server.forward-headers-strategy=native (docs/how-to/deploy.md)");
     }
 
     public static @Nullable ProblemDetail checkSameOrigin(HttpServletRequest request) {
