@@ -141,6 +141,17 @@ class IntakeTest {
     }
 
     @Test
+    void lost_amount_of_null_does_not_lose_the_whole_payment() {
+        shop.pay(pay, 100);
+        String lost = "{\"disputed\":false,\"lost_dispute_id\":\"dp-1\",\"lost_minor\":null}";
+
+        assertThat(shop.post("/v1/payments/" + pay + "/dispute", null, lost).brief())
+                .isEqualTo("400 body_invalid");
+
+        assertThat(shop.refund(name, pay, 100).brief()).isEqualTo("201 ready");
+    }
+
+    @Test
     void payment_is_registered_once_and_can_only_grow() {
         assertThat(shop.pay(pay, 100).status()).isEqualTo(201);
         assertThat(shop.pay(pay, 100).status()).isEqualTo(200);

@@ -160,6 +160,7 @@ class ReviewApiTest {
                 "\"evidence\":7|\"reason\":\"r\"|\"provider_refund_id\":\"p\"|400 body_invalid",
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":\"5\"|400 body_invalid",
                 "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":1.5|400 body_invalid",
+                "\"evidence\":\"e\"|\"reason\":\"r\"|\"moved_minor\":null|400 body_invalid",
             })
     void incomplete_or_loose_body_is_refused_by_name(String one, String two, String three, String refusal) {
         String key = fixture.lookedUp(900, "TWD");
