@@ -22,6 +22,12 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         TRUE_ANSWER,
         /** The old server's instance answers the new server's challenge before it renews its lease. */
         ANSWER_CHALLENGE,
+        /** Before its adoption, the new server acknowledges a webhook only once Temporal's record names it. */
+        COMMIT_ONLY_ON_RECORD,
+        /** The record names the new server only after the old server's instance has been silent for a lease. */
+        WAIT_FOR_SILENCE,
+        /** The record then holds a heartbeat that the old server lacks, so that server sends no more. */
+        RECORD_NEW_HEARTBEAT,
         /** An instance stops when it reads a newer epoch. */
         EPOCH,
         /** An instance neither sends nor cancels without a recent read of the epoch. */
@@ -69,6 +75,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         Stage stage = Stage.REPLICA;
         boolean oldIsAlive = true;
         boolean oldHasLease = true;
+        boolean newIsOnRecord;
+        boolean onlyNewKnowsChargeback;
+        boolean sentDespiteChargeback;
         boolean hasLostCommits;
         /** About the refund on the new server. */
         boolean predates;
@@ -87,6 +96,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
             stage = codec.constant(stage, Stage.values());
             oldIsAlive = codec.flag(oldIsAlive);
             oldHasLease = codec.flag(oldHasLease);
+            newIsOnRecord = codec.flag(newIsOnRecord);
+            onlyNewKnowsChargeback = codec.flag(onlyNewKnowsChargeback);
+            sentDespiteChargeback = codec.flag(sentDespiteChargeback);
             hasLostCommits = codec.flag(hasLostCommits);
             predates = codec.flag(predates);
             cleared = codec.flag(cleared);
@@ -128,6 +140,9 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
             newServer(state, choices);
             time(state, choices);
         }
+        if (state.stage == Stage.UNADOPTED && state.oldIsAlive) {
+            copyBesideTheOriginal(state, choices);
+        }
         if (state.inFlight > 0) {
             choices.step(() -> "the provider pays, and does not show it yet", next -> {
                 next.inFlight--;
@@ -151,11 +166,22 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         choices.step(() -> "the lease of the old server's instance ends", next -> next.oldHasLease = false);
         if (state.stage.isAtLeast(Stage.ADOPTED) && rules.contains(Rule.EPOCH)) {
             choices.step(() -> "that instance reads the new epoch and stops", next -> next.oldIsAlive = false);
-        } else {
+        } else if (!state.newIsOnRecord || !rules.contains(Rule.RECORD_NEW_HEARTBEAT)) {
             choices.step(() -> "the old server's instance renews its lease", next -> {
                 next.oldHasLease = true;
                 next.predates |= rules.contains(Rule.ANSWER_CHALLENGE) && next.row[1] != Row.NONE;
             });
+        }
+    }
+
+    private void copyBesideTheOriginal(State state, Choices<State> choices) {
+        if (!state.oldHasLease || !rules.contains(Rule.WAIT_FOR_SILENCE)) {
+            choices.step(() -> "Temporal records the new server", next -> next.newIsOnRecord = true);
+        }
+        if (state.newIsOnRecord || !rules.contains(Rule.COMMIT_ONLY_ON_RECORD)) {
+            choices.step(
+                    () -> "the new server acknowledges the webhook of a chargeback",
+                    next -> next.onlyNewKnowsChargeback = true);
         }
     }
 
@@ -267,6 +293,7 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
         choices.step(() -> name(server) + " sends it", next -> {
             next.row[server] = Row.SENT;
             next.inFlight++;
+            next.sentDespiteChargeback |= server == 0 && next.onlyNewKnowsChargeback;
         });
     }
 
@@ -284,7 +311,7 @@ record FailoverModel(Set<Rule> rules) implements Model<FailoverModel.State> {
     @Override
     public Violation check(State state) {
         int paid = state.hidden + state.visible;
-        if (paid > 1) {
+        if (paid > 1 || state.sentDespiteChargeback) {
             return Violation.MONEY_TWICE;
         }
         // A refund that was accepted and has vanished unnoticed has ended as wrongly as a cancelled one that is paid.
