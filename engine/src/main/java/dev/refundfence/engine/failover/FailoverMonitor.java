@@ -69,8 +69,6 @@ public final class FailoverMonitor {
     private boolean lastBindingWriteFailed;
     private @Nullable NamespaceBinding unansweredChallenge;
     private long unansweredSinceNanos;
-    // The server that this process was using when another one took its place in the binding; null after an adoption.
-    private @Nullable String displacedServer;
     private int stillInUseAnswerCount;
     private long bankTransfersSeen;
     private volatile boolean isDatabaseReachable = true;
@@ -183,7 +181,8 @@ public final class FailoverMonitor {
             checkDatabase(null);
             throw unavailable;
         }
-        CheckResult found = checkDatabase(entry);
+        Comparison compared = checkDatabase(entry);
+        CheckResult found = compared.finding();
         NamespaceBinding owner = entry.owner();
         boolean temporalLostBinding = owner == null && before != null;
         if (!found.isUsable() || found.isSealed()) {
@@ -191,20 +190,20 @@ public final class FailoverMonitor {
             return found;
         }
         NamespaceBinding ours = found.ours();
-        if (!found.state().awaitsAdoption()) {
-            displacedServer = null;
-        }
         if (found.state().awaitsAdoption() && owner != null) {
-            askIfOriginalDatabaseIsInUse(entry, owner);
             if (before != null
                     && before.server().equals(ours.server())
                     && !owner.server().equals(ours.server())) {
-                displacedServer = ours.server();
                 LOG.error("two database servers are in use, {} and {}: adopt one", ours.server(), owner.server());
             }
-            // Otherwise two live servers would take turns, and each would acknowledge what the other lacks.
-            if (!ours.server().equals(displacedServer)) {
-                recordThisServerIfNobodyAnswers(entry, owner, ours, started);
+            if (owner.challenged() && (compared.isOnRecord() || hasBeenSilentForALease(owner, started))) {
+                recordUnadoptedDatabase(entry, owner, ours);
+            } else {
+                askIfOriginalDatabaseIsInUse(entry, owner);
+            }
+            if (!Objects.equals(lastBinding, unansweredChallenge)) {
+                unansweredChallenge = lastBinding;
+                unansweredSinceNanos = System.nanoTime();
             }
             witnesses.renewLease(started, settings.lease());
         } else if (owner == null
@@ -257,24 +256,25 @@ public final class FailoverMonitor {
         }
     }
 
-    // Lets this server take commits once the challenge has stood unanswered for a lease. Silence does not prove
-    // that the original is gone, so Temporal first gets a heartbeat that only this database has. Example: this copy
-    // acknowledges the webhook of a chargeback, and the address is then led back. The original lacks the heartbeat,
-    // so it needs an adoption, which opens a webhook gap.
-    private void recordThisServerIfNobodyAnswers(
-            NamespaceBinding.VersionedBinding entry, NamespaceBinding owner, NamespaceBinding ours, long readAtNanos) {
-        if (!Objects.equals(lastBinding, unansweredChallenge)) {
-            unansweredChallenge = lastBinding;
-            unansweredSinceNanos = System.nanoTime();
-        } else if (owner.challenged()
-                && !owner.server().equals(ours.server())
-                && readAtNanos - unansweredSinceNanos >= settings.lease().toNanos()) {
-            replaceBinding(entry, owner.withHeartbeatOf(ours));
-        }
+    private boolean hasBeenSilentForALease(NamespaceBinding owner, long readAtNanos) {
+        return owner.equals(unansweredChallenge)
+                && readAtNanos - unansweredSinceNanos >= settings.lease().toNanos();
+    }
+
+    // Lets this server take commits. Silence does not prove that the original is gone, so Temporal first gets a
+    // heartbeat that only this database has. Example: this copy acknowledges the webhook of a chargeback, and the
+    // address is then led back. The original lacks the heartbeat, so it needs an adoption, which opens a webhook gap.
+    //
+    // Each later check records a new heartbeat, so that no other server takes this one for silent. Otherwise two live
+    // servers would take turns, and each would acknowledge what the other lacks. The challenge stays, because an
+    // answer would stop the other server's instances before an operator has chosen between the two.
+    private void recordUnadoptedDatabase(
+            NamespaceBinding.VersionedBinding entry, NamespaceBinding owner, NamespaceBinding ours) {
+        replaceBinding(entry, owner.withChallenge(bankTransfersSeen).withHeartbeatOf(ours));
     }
 
     /** Compares the database with Temporal's record of it, and remembers the result. {@code entry} is null if Temporal is unavailable. */
-    private CheckResult checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
+    private Comparison checkDatabase(NamespaceBinding.@Nullable VersionedBinding entry) {
         Heartbeat heartbeat = witnesses.nextHeartbeat();
         Comparison compared;
         try {
@@ -295,7 +295,7 @@ public final class FailoverMonitor {
                 StandstillCause.DATABASE_NOT_ADOPTED;
         };
         if (!found.isUsable()) {
-            return found;
+            return compared;
         }
         lastBinding = entry == null ? lastBinding : entry.owner();
         transactions.setSealInForce(found.isSealed());
@@ -311,12 +311,23 @@ public final class FailoverMonitor {
         boolean mayBeCopy = found.state() == State.UNADOPTED || found.state() == State.SEAL_USED;
         stillInUseAnswerCount = mayBeCopy ? stillInUseAnswerCount + (compared.answeredElsewhere() ? 1 : 0) : 0;
         return stillInUseAnswerCount < ANSWERS_PROVING_ORIGINAL_IN_USE
-                ? found
-                : new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner());
+                ? compared
+                : new Comparison(new CheckResult(State.ORIGINAL_IN_USE, found.ours(), found.owner()), others);
     }
 
-    /** {@code answeredElsewhere}: whether an instance has just written Temporal's record, with a heartbeat that this database lacks. */
-    private record Comparison(CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere) {}
+    /**
+     * What a check has found in the database.
+     *
+     * @param answeredElsewhere whether an instance has just written Temporal's record, with a heartbeat that this database lacks
+     * @param isOnRecord whether this database awaits its adoption, and Temporal's record has its server and one of its heartbeats. The
+     *     server alone could be a clone with the original's name
+     */
+    private record Comparison(
+            CheckResult finding, InstanceHeartbeats others, boolean answeredElsewhere, boolean isOnRecord) {
+        Comparison(CheckResult finding, InstanceHeartbeats others) {
+            this(finding, others, false, false);
+        }
+    }
 
     private TransactionResult<Comparison> checkAndWriteHeartbeat(
             DSLContext sql, NamespaceBinding.@Nullable VersionedBinding entry, Heartbeat heartbeat) {
@@ -349,13 +360,11 @@ public final class FailoverMonitor {
         }
         NamespaceBinding ours = identity.toBinding(heartbeat, bankTransfersSeen, seal);
         if (owner != null && !owner.tables().equals(ours.tables())) {
-            return TransactionResult.rollBack(
-                    new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others, false));
+            return TransactionResult.rollBack(new Comparison(new CheckResult(State.OTHER_TABLES, ours, owner), others));
         }
         if (owner != null && identity.isReplacedBy(owner)) {
             identity.requireWritable();
-            return TransactionResult.commit(
-                    new Comparison(new CheckResult(State.REPLACED, ours, owner), others, false));
+            return TransactionResult.commit(new Comparison(new CheckResult(State.REPLACED, ours, owner), others));
         }
         // No process has acknowledged anything on a copy without the seal. So it stops, and the move can be called off.
         // A process starts there only once operators have chosen to restore, which costs an adoption.
@@ -367,8 +376,7 @@ public final class FailoverMonitor {
         if (startsOnCopy
                 || (ownerAfterSwitch != null && identity.isCopyFromBeforeSealOf(ownerAfterSwitch))
                 || (sealedAt != null && !sql.fetchExists(DATABASE_SEAL, DATABASE_SEAL.UNSEALED_AT.ge(sealedAt)))) {
-            return TransactionResult.rollBack(
-                    new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others, false));
+            return TransactionResult.rollBack(new Comparison(new CheckResult(State.SEAL_MISSING, ours, owner), others));
         }
         if (!nothingHasChanged) {
             boolean areAllWitnessesKnown =
@@ -396,6 +404,10 @@ public final class FailoverMonitor {
                 && owner != null
                 && !owner.challenged()
                 && !identity.containsHeartbeatOf(owner);
+        boolean isOnRecord = identity.state().awaitsAdoption()
+                && owner != null
+                && owner.server().equals(identity.server)
+                && identity.containsHeartbeatOf(owner);
         identity.writeHeartbeat(heartbeat, entry != null && !lastBindingWriteFailed);
         NamespaceBinding lastRead = entry == null ? lastBinding : owner;
         NamespaceBinding newest = ownerAfterSwitch == null ? lastRead : ownerAfterSwitch;
@@ -411,7 +423,7 @@ public final class FailoverMonitor {
                 identity.state(),
                 nothingHasChanged ? ours : identity.toBinding(heartbeat, bankTransfersSeen, seal),
                 owner);
-        return TransactionResult.commit(new Comparison(found, others, answeredElsewhere));
+        return TransactionResult.commit(new Comparison(found, others, answeredElsewhere, isOnRecord));
     }
 
     // Looks for no loss, because another server and a long time without heartbeats are what a seal is for.
@@ -436,7 +448,7 @@ public final class FailoverMonitor {
                 && lastBinding != null
                 && !owner.equals(lastBinding)
                 && !identity.containsHeartbeatOf(owner);
-        return new Comparison(new CheckResult(state, ours, owner), others, answeredElsewhere);
+        return new Comparison(new CheckResult(state, ours, owner), others, answeredElsewhere, false);
     }
 
     private void recordLossGapOrNewServer(
@@ -611,7 +623,7 @@ public final class FailoverMonitor {
     public synchronized State adopt(AuditInfo by, boolean transfersChecked) {
         for (int tries = 0; tries < BINDING_WRITE_TRIES; tries++) {
             NamespaceBinding.VersionedBinding entry = bindingStore.read();
-            CheckResult found = checkDatabase(entry);
+            CheckResult found = checkDatabase(entry).finding();
             if (found.state() == State.ON_ANOTHER_SERVER) {
                 if (adoptCompleteCopy(entry, found.ours(), by)) {
                     whyDatabaseBlocksSends = null;

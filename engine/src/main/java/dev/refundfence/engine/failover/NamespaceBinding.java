@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  *     No provider knows them, so only this number shows that one
  *     is lost
  * @param challenged whether instances on a database that may have lost commits are asking if the database in this record is still in use.
- *     An instance of the recorded database must answer with a new heartbeat before it sends again
+ *     An instance of the recorded database must answer with a new heartbeat before it sends again. If that database awaits
+ *     an adoption itself, its heartbeats leave the flag set
  * @param seal the token with which that database is sealed or being sealed for a planned move; null if there is none
  * @param moves how often the database was unsealed, or has changed its server without a seal, and lost no commit
  */

@@ -248,18 +248,85 @@ class UnannouncedMoveTest {
         assertAcknowledgesNothing();
     }
 
+    /** Swaps two names in Temporal's record, so that the test's server plays "the copy" for an instance that uses this store. */
+    private record SeenFromTheCopy(NamespaceBinding.BindingStore temporal, String realName)
+            implements NamespaceBinding.BindingStore {
+
+        private NamespaceBinding swap(NamespaceBinding owner) {
+            String server = owner.server().equals(realName) ? "the copy" : realName;
+            return new NamespaceBinding(
+                    owner.tables(),
+                    server,
+                    owner.epoch(),
+                    owner.instance(),
+                    owner.beat(),
+                    owner.transfers(),
+                    owner.challenged(),
+                    owner.seal(),
+                    owner.moves());
+        }
+
+        @Override
+        public NamespaceBinding.VersionedBinding read() {
+            NamespaceBinding.VersionedBinding entry = temporal.read();
+            return new NamespaceBinding.VersionedBinding(swap(Objects.requireNonNull(entry.owner())), entry);
+        }
+
+        @Override
+        public boolean replace(NamespaceBinding.VersionedBinding read, NamespaceBinding owner) {
+            return temporal.replace(
+                    (NamespaceBinding.VersionedBinding) Objects.requireNonNull(read.version()), swap(owner));
+        }
+
+        @Override
+        public NamespaceBinding useSeal(String token, NamespaceBinding opener) {
+            return swap(temporal.useSeal(token, swap(opener)));
+        }
+    }
+
+    private NamespaceBinding owner() {
+        return Objects.requireNonNull(temporal.read().owner());
+    }
+
     @Test
-    void server_whose_place_another_has_taken_does_not_take_it_back() {
-        second.onShutdown();
-        FailoverMonitor onOriginal = firstWithoutLease();
-        String tables = onOriginal.check().ours().tables();
-        temporal.replace(temporal.read(), new NamespaceBinding(tables, "the copy", 0, "other", 1, 0, true, null, 0));
+    void server_on_record_keeps_its_place_whoever_restarts_and_loses_it_only_by_silence() {
+        var fromCopy = new SeenFromTheCopy(temporal, owner().server());
+        store.asOwner("UPDATE database_identity SET server = 'restored'");
+        var onCopy = new FailoverMonitor(ofSecond, fromCopy, firstWithoutLease().settings);
+        onCopy.check();
+        onCopy.check();
+        FailoverMonitor restartedOnOriginal = firstWithoutLease();
 
-        assertThat(onOriginal.check().state()).isEqualTo(UNADOPTED);
-        onOriginal.check();
-        onOriginal.check();
+        for (int round = 0; round < 3; round++) {
+            var restartedOnCopy = new Transactions(store.pool);
+            new FailoverMonitor(restartedOnCopy, fromCopy, first.settings).check();
+            assertThat(restartedOnOriginal.check().state()).isEqualTo(UNADOPTED);
 
-        assertAcknowledgesNothing();
+            assertAcknowledgesNothing();
+            assertThat(restartedOnCopy.refusesCommits()).isFalse();
+            assertThat(owner().challenged()).isTrue();
+        }
+
+        restartedOnOriginal.check();
+        onCopy.check();
+
+        assertThat(store.transactions.refusesCommits()).isFalse();
+        assertThat(ofSecond.refusesCommits()).isTrue();
+    }
+
+    @Test
+    void clone_or_restore_under_the_recorded_name_replaces_the_recorded_heartbeat_only_after_a_lease_of_silence() {
+        NamespaceBinding ofOriginal = owner();
+        store.asOwner("UPDATE heartbeats SET beat = 0 WHERE instance = '" + ofOriginal.instance() + "'");
+        first.check();
+        first.check();
+        assertThat(owner()).isEqualTo(ofOriginal.withChallenge(0));
+
+        FailoverMonitor later = firstWithoutLease();
+        later.check();
+        NamespaceBinding ours = later.check().ours();
+
+        assertThat(owner()).isEqualTo(ours.withChallenge(0));
     }
 
     @Test

@@ -67,6 +67,16 @@ class LostTransfersTest {
         assertThat(watch.adopt(ANN, true)).isEqualTo(FailoverMonitor.State.UNADOPTED);
     }
 
+    @Test
+    void transfer_that_is_recorded_before_the_adoption_is_counted_in_temporal() {
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        watch.check();
+
+        review.waiting(transfer(store.payment()));
+
+        assertThat(record.read().owner().transfers()).isEqualTo(1);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void another_transfer_does_not_hide_the_loss(boolean isNoticedFirst) {
