@@ -152,11 +152,12 @@ public final class FencedWrites {
     static Decision decide(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         ProviderOutcome outcome = combinedOutcome(refund, contract);
-        // Operators' confirmation completes the refund, unless a look-up shows it pending or failed.
+        // Operators' confirmation stands in for an unanswered look-up, but not for one that shows pending or failed.
         String confirmed = outcome instanceof Unknown ? refund.payoutConfirmedByOperators() : null;
-        Decision decision = confirmed != null
-                ? new Decision.Complete(confirmed)
-                : RefundPolicy.decide(history.facts(), outcome, contract, history.now());
+        if (confirmed != null) {
+            outcome = new ProviderOutcome.Succeeded(confirmed);
+        }
+        Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, history.now());
         return history.hasHintSinceCallBegan()
                 ? RefundPolicy.lookUpInsteadOfResting(
                         decision, Duration.between(history.now(), earliestLookUpAt(refund, contract)))

@@ -149,14 +149,14 @@ public final class PaymentPreviews {
         Money stated = request.captured();
         // Example: the file says 1,200 where the provider has 120,000, so its other amounts may be in the wrong unit
         // too.
-        if (stated != null && !stated.equals(payment.captured()) && !registrations.mayHaveFurtherCapture(payment)) {
+        if (stated != null && !stated.equals(payment.captured()) && !registrations.showsCapturesAndRefunds(payment)) {
             throw captureDiffers(payment.captured(), stated);
         }
         Payment registered = known.find(payment.caller(), payment.paymentId())
                 .map(StoredPayment::payment)
                 .orElse(payment);
         if (registered.captured().minor() < payment.captured().minor()
-                && (found == null || !registrations.mayHaveFurtherCapture(payment))) {
+                && (found == null || !registrations.showsCapturesAndRefunds(payment))) {
             throw new RefusedException(
                     RefusalCode.PAYMENT_CONFLICT,
                     "captured: the payment has " + registered.captured()

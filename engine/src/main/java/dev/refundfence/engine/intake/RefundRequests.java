@@ -64,7 +64,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     private AcceptAnswer.@Nullable Refused askProviderIfNeeded(ValidRefundRequest request, StoredPayment stored) {
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
-                && registrations.mayHaveFurtherCapture(stored.payment());
+                && registrations.showsCapturesAndRefunds(stored.payment());
         if (!(needsBalance || needsCapture) || intake.exists(request.key())) {
             return null;
         }

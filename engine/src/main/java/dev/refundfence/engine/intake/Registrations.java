@@ -267,7 +267,7 @@ public final class Registrations {
             // refunds until the caller corrects it.
             Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
                             ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
-                    .filter(registered -> !mayHaveFurtherCapture(registered))
+                    .filter(registered -> !showsCapturesAndRefunds(registered))
                     .orElseGet(() -> resolvePayment(request));
             Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
             String newId = hasCallerChosenId(request)
@@ -347,15 +347,10 @@ public final class Registrations {
     }
 
     /**
-     * Whether {@link #catchUp} could find that more of this payment was captured. Providers that show only a refunded total, and no
-     * single refunds, capture a payment once.
+     * Whether the provider shows this payment's captured amount and its single refunds, so that {@link #catchUp} can find a further
+     * capture. Providers that show only a refunded total capture a payment once.
      */
-    boolean mayHaveFurtherCapture(Payment stored) {
-        return listsSingleRefunds(stored);
-    }
-
-    /** Whether the provider shows this payment with a list of its refunds, and not only with their total. */
-    private boolean listsSingleRefunds(Payment stored) {
+    boolean showsCapturesAndRefunds(Payment stored) {
         ProviderGateway gateway = providers.find(stored.providerRef().provider());
         return gateway != null
                 && gateway.account().equals(stored.providerRef().account())
@@ -373,7 +368,7 @@ public final class Registrations {
     @Nullable
     FoundPayment findFurtherCapture(Payment stored) {
         Payment.ProviderRef at = stored.providerRef();
-        return mayHaveFurtherCapture(stored)
+        return showsCapturesAndRefunds(stored)
                 ? findWithinReadQuota(new ValidPaymentRequest.ProviderRef(
                         at.provider(), at.account(), at.providerPaymentId(), stored.seller()))
                 : null;
@@ -388,7 +383,7 @@ public final class Registrations {
      */
     CaughtUp catchUp(Payment stored, @Nullable FoundPayment found, boolean withRefunds) {
         Payment current =
-                found != null && mayHaveFurtherCapture(stored) ? withHigherCapture(stored, found.captured()) : stored;
+                found != null && showsCapturesAndRefunds(stored) ? withHigherCapture(stored, found.captured()) : stored;
         boolean hasFurtherCapture = !current.equals(stored);
         if (hasFurtherCapture) {
             intake.register(current);
@@ -419,29 +414,34 @@ public final class Registrations {
 
     /**
      * Whether a refund may have come back that the provider's list does not show yet. For example, 25.00 of 100.00 have just succeeded, and
-     * the provider's total says that nothing is refunded. False once the provider's time limit for unknown
-     * outcomes has passed since the newest refund, so that a total which never agrees with our records stops nobody for ever.
+     * the provider's total says that nothing is refunded. False if no refund is {@linkplain #maxAgeOfRecentRefund recent}.
      */
     boolean mayHaveUnlistedReturn(StoredPayment stored, CaughtUp caughtUp) {
         Long totalMinor = caughtUp.totalMinor();
         Payment payment = stored.payment();
-        if (totalMinor == null || !listsSingleRefunds(payment)) {
-            return false;
-        }
-        ProviderContract contract =
-                providers.get(payment.providerRef().provider()).contract();
-        return payments.exceedsTotalAfterRecentRefund(
-                payment, totalMinor, contract.timeLimits().unknownFor());
+        return totalMinor != null
+                && showsCapturesAndRefunds(payment)
+                && payments.exceedsTotalAfterRecentRefund(
+                        payment,
+                        totalMinor,
+                        maxAgeOfRecentRefund(payment.providerRef().provider()));
     }
 
-    /** Whether one of these refunds is younger than the provider's time limit for unknown outcomes, or of unknown age. */
+    /** Whether one of these refunds is {@linkplain #maxAgeOfRecentRefund recent}, or of unknown age. */
     boolean includesRecentRefund(String provider, List<ReportedRefund> listed) {
-        Duration unknownFor = providers.get(provider).contract().timeLimits().unknownFor();
-        Instant start = transactions.read(DatabaseClock::read).minus(unknownFor);
+        Instant start = transactions.read(DatabaseClock::read).minus(maxAgeOfRecentRefund(provider));
         return listed.stream().anyMatch(refund -> {
             Instant created = refund.createdNoLaterThan();
             return created == null || !created.isBefore(start);
         });
+    }
+
+    /**
+     * For how long after a payment's newest refund a total below its refunds leaves the balance undecided, whether or not the payment is
+     * registered. The limit, a day for the shipped providers, keeps a total that never agrees from stopping requests for ever.
+     */
+    private Duration maxAgeOfRecentRefund(String provider) {
+        return providers.get(provider).contract().timeLimits().unknownFor();
     }
 
     private Payment resolvePayment(ValidPaymentRequest request) {
