@@ -7,6 +7,7 @@ import dev.refundfence.app.cli.Main;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
@@ -132,11 +136,7 @@ class ReplaceStripeCallIT {
         stripe.failAllRefunds(bounced);
         awaitState(key, "returned");
 
-        awaitOutcomes();
-        // The feed lists an outcome only after a minute.
-        sql.sql("UPDATE outbox_events SET created_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE")
-                .update();
-        shop.call("fetch_late_results", cursor);
+        fetchLateResults(cursor);
         deliverAllWebhooksAndPrintBooks("after");
 
         assertThat(storyByPayment).allSatisfy((payment, story) -> {
@@ -151,6 +151,57 @@ class ReplaceStripeCallIT {
                     .containsOnly(due.isEmpty() ? "returned" : "succeeded");
         });
         assertThat(overtakingWebhooks).hasValueGreaterThanOrEqualTo(storyByPayment.size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "both_owed,         false, 2, succeeded",
+        "already_paid,      false, 1, paid_another_way",
+        "confirm_succeeded, false, 1, succeeded",
+        "confirm_succeeded, true,  1, succeeded"
+    })
+    void after_operators_decide_a_click_that_equals_a_dashboard_refund_the_shops_books_equal_stripes(
+            String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
+        open(codeAfter());
+        String cursor = shop.call("fetch_late_results", (Object) null).asString();
+        String payment = payment("30.00 in the dashboard, then a click");
+        shop.call("open_refund_form", payment);
+        stripe.refundInDashboard(payment, OWED);
+        Waits.await()
+                .until(() -> shop.call("fence", "GET", "/v1/payments/" + payment)
+                                .get("refundable_minor")
+                                .asLong()
+                        == 7_000);
+
+        String key =
+                click(payment, shop.call("open_refund_form", payment).asLong()).text("operation_key");
+        awaitState(key, "manual_review");
+        assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
+        if (!isShopsWebhookLate) {
+            deliverWebhooksOf(payment);
+            assertThat(shop.booked(payment)).as("the books during the review").containsExactly(OWED, OWED);
+        }
+
+        decide(payment, key, resolution);
+        fetchLateResults(cursor);
+        if (!isShopsWebhookLate) {
+            assertThat(shop.booked(payment))
+                    .as("the books before any further webhook")
+                    .hasSize(payouts);
+        }
+        deliverAllWebhooksAndPrintBooks(resolution + (isShopsWebhookLate ? ", before the shop's webhook" : ""));
+
+        List<Long> due = Collections.nCopies(payouts, OWED);
+        assertThat(stripe.paidOrPendingAmounts(payment)).isEqualTo(due);
+        assertThat(shop.booked(payment)).isEqualTo(due);
+        assertThat(shop.call("states", payment)).map(JsonNode::asString).containsExactlyInAnyOrder("succeeded", state);
+
+        // Without a cursor, the shop lists all refunds.
+        shop.call("fetch_late_results", (Object) null);
+        shop.call("open_refund_form", payment);
+        assertThat(shop.booked(payment))
+                .as("after the shop has seen the refund again")
+                .isEqualTo(due);
     }
 
     @Test
@@ -204,7 +255,7 @@ class ReplaceStripeCallIT {
         awaitOutcomes();
         // Without a cursor, the shop lists all refunds.
         shop.call("fetch_late_results", (Object) null);
-        deliverAllWebhooksAndPrintBooks("without the two marked lines");
+        deliverAllWebhooksAndPrintBooks("without the marked lines");
 
         assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
         assertThat(shop.booked(payment)).containsExactly(OWED, OWED);
@@ -282,6 +333,31 @@ class ReplaceStripeCallIT {
             deliverWebhooksOf(payment);
             System.out.printf("  %-46s %-14s %s%n", story, stripe.paidOrPendingAmounts(payment), shop.booked(payment));
         });
+    }
+
+    /** Two operators decide the refund's review. */
+    private static void decide(String payment, String key, String resolution) {
+        var operators = new OperatorProbe(stack);
+        String caller = stack.caller().caller();
+        Waits.await().until(() -> operators.inProgress(caller, payment) == 0);
+        JsonNode review = operators.get("/refunds/" + caller + "/" + key).body();
+        String fields = switch (resolution) {
+            case "already_paid" -> ",\"outflow\":" + review.requiredAt("/suspects/0/id");
+            case "confirm_succeeded" ->
+                ",\"provider_refund_id\":\"" + stripe.refundIds(payment).getFirst() + '"';
+            default -> "";
+        };
+        Response proposal = operators.propose(caller, key, resolution, fields);
+        operators.approve(proposal, operators.effectOf(proposal));
+    }
+
+    /** Waits until all refunds have ended, and lets the shop read the feed from that cursor. */
+    private void fetchLateResults(String cursor) {
+        awaitOutcomes();
+        // The feed lists an outcome only after a minute.
+        sql.sql("UPDATE outbox_events SET created_at = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE")
+                .update();
+        shop.call("fetch_late_results", cursor);
     }
 
     private static void awaitState(String key, String state) {

@@ -99,15 +99,18 @@ public record OperatorProbe(Stack stack) {
 
     /** Waits until no hint about the payment is being looked up, and each of its refunds is closed, held or in review. */
     public void awaitRest(Shop shop, String caller, String payment) {
+        shop.awaitZero("hints and refunds of " + payment + " that are in progress", () -> inProgress(caller, payment));
+    }
+
+    /** How many of the payment's hints and refunds keep it from being {@linkplain #awaitRest at rest}. */
+    public long inProgress(String caller, String payment) {
         // One statement, because the end of a look-up can reopen a review.
         String busy = "SELECT (" + HINTS + " AND o.caller = ? AND o.payment_id = ?) + (SELECT COUNT(*) FROM refund_jobs"
                 + " WHERE caller = ? AND payment_id = ? AND state IN ('ready', 'running') AND waits_for NOT LIKE 'held%')";
-        shop.awaitZero(
-                "hints and refunds of " + payment + " that are in progress",
-                () -> owner().sql(busy)
-                        .params(caller, payment, caller, payment)
-                        .query(Long.class)
-                        .single());
+        return owner().sql(busy)
+                .params(caller, payment, caller, payment)
+                .query(Long.class)
+                .single();
     }
 
     public JdbcClient owner() {
