@@ -147,16 +147,8 @@ class WebhookController {
         String provider = endpoint.origin().provider();
         switch (message) {
             case WebhookMessage.Batch batch -> batch.messages().forEach(each -> storeIgnoreOrReject(endpoint, each));
-            case WebhookMessage.OfSeller ofSeller -> {
-                if (inbox.isAboutRegisteredPayment(endpoint.origin(), ofSeller)) {
-                    storeIgnoreOrReject(endpoint, ofSeller.message());
-                } else if (ofSeller.providerPaymentIds().isEmpty()) {
-                    LOG.warn(
-                            "A webhook for {} was ignored, and may have mattered: a seller's event names no payment,"
-                                    + " and no refund that we know. If the webhook sends thin payloads, choose full ones",
-                            provider);
-                }
-            }
+            case WebhookMessage.OfSeller ofSeller ->
+                storeIgnoreOrReject(endpoint, inbox.unwrap(endpoint.origin(), ofSeller));
             case WebhookMessage.Rejected rejected -> {
                 logRefusal(provider, rejected.why());
                 throw toProblem(provider, rejected);

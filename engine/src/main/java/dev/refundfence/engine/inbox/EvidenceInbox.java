@@ -84,25 +84,42 @@ public final class EvidenceInbox {
     }
 
     /**
-     * Whether a seller's webhook is about a payment that is registered with that seller. Any other must be dropped. If its payment is
-     * registered later, the read before each send shows what the webhook has said.
+     * Returns what to store of a seller's webhook. Reads without a lock.
+     *
+     * <ul>
+     *   <li>Its message, if that is about a payment that is registered with this seller.
+     *   <li>{@link WebhookMessage.Ignored}, if it names another payment. If that payment is registered later, the read before each send
+     *       shows what the webhook has said.
+     *   <li>An unreadable event, which operators see as an orphan, if it names only a refund that we do not know. For example, the seller
+     *       repeats our 30.00 in the dashboard, and nothing else would ever tell us. The orphan names no refund, because a refund of an
+     *       unknown payment would hold up the sends of all sellers.
+     * </ul>
      */
-    public boolean isAboutRegisteredPayment(Origin origin, WebhookMessage.OfSeller webhook) {
-        String refundId = webhook.message() instanceof WebhookMessage.Authentic(ProviderEvent event)
-                ? event.refundRef().providerRefundId()
-                : null;
-        if (webhook.providerPaymentIds().isEmpty() && refundId != null) {
-            return transactions.read(sql -> sql.fetchExists(
-                    OUTFLOWS.join(PAYMENTS)
-                            .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
-                    Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND),
-                    OUTFLOWS.REFERENCE.eq(refundId),
-                    PAYMENTS.SELLER.eq(webhook.seller())));
+    public WebhookMessage unwrap(Origin origin, WebhookMessage.OfSeller webhook) {
+        if (webhook.providerPaymentIds().isEmpty()
+                && webhook.message() instanceof WebhookMessage.Authentic(ProviderEvent event)
+                && event.isChangeNotice()) {
+            String refundId = Objects.requireNonNull(event.refundRef().providerRefundId());
+            if (isRefundOfSeller(origin, refundId, webhook.seller())) {
+                return webhook.message();
+            }
+            Json payload = Json.EMPTY.with("refund_without_payment", refundId).with("seller", webhook.seller());
+            return new WebhookMessage.Authentic(ProviderEvent.unreadable("refund/" + refundId, payload.toJson()));
         }
-        return transactions.read(sql -> sql.fetchExists(
+        boolean isRegistered = transactions.read(sql -> sql.fetchExists(
                 PAYMENTS,
                 isAnyPayment(origin.provider(), origin.account(), webhook.providerPaymentIds()),
                 PAYMENTS.SELLER.eq(webhook.seller())));
+        return isRegistered ? webhook.message() : new WebhookMessage.Ignored();
+    }
+
+    private boolean isRefundOfSeller(Origin origin, String providerRefundId, String seller) {
+        return transactions.read(sql -> sql.fetchExists(
+                OUTFLOWS.join(PAYMENTS)
+                        .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID)),
+                Outflows.ofAccount(origin.provider(), origin.account(), OutflowKind.REFUND),
+                OUTFLOWS.REFERENCE.eq(providerRefundId),
+                PAYMENTS.SELLER.eq(seller)));
     }
 
     /** Stores a webhook and applies it to its refund. Idempotent, also after a {@link CommitUnknownException}. */

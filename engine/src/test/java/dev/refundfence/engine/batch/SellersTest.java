@@ -3,6 +3,7 @@ package dev.refundfence.engine.batch;
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -26,6 +27,7 @@ import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
@@ -399,23 +401,51 @@ class SellersTest {
     }
 
     @Test
-    void a_sellers_thin_event_counts_only_for_a_known_refund_of_that_seller_and_has_it_looked_up() {
+    void a_sellers_thin_event_has_a_known_refund_looked_up_only_if_it_is_that_sellers() {
         ask(1, CLUB);
         fixture.runAndSend();
         String refund = stripe.refundIds("pi_1").getFirst();
-        var inbox = new EvidenceInbox(store.transactions);
-
-        assertThat(List.of(thinEvent(CLUB, refund), thinEvent(BAND, refund), thinEvent(CLUB, "re_unknown")))
-                .extracting(event -> inbox.isAboutRegisteredPayment(webhooks(), event))
-                .containsExactly(true, false, false);
-
         stripe.failAllRefunds("pi_1");
-        inbox.store(
-                webhooks(), ((WebhookMessage.Authentic) thinEvent(CLUB, refund).message()).event());
+
+        deliver(thinEvent(BAND, refund));
+        assertThat(store.rows.dueOutflows(LEDGER, ACCOUNT)).isEmpty();
+
+        deliver(thinEvent(CLUB, refund));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        new OutflowCalls(lookUps, inbox, fixture.providers, fixture.controls)
+        new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), fixture.providers, fixture.controls)
                 .lookUp(LEDGER, store.rows.outflow(refund).getId());
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void a_thin_event_of_a_sellers_own_refund_is_shown_to_operators_once_and_holds_up_no_send() {
+        ask(1, CLUB);
+        fixture.runAndSend();
+        stripe.refundInDashboard("pi_1", 1_500);
+        String repeat = stripe.refundIds("pi_1").stream()
+                .filter(id -> !id.equals(store.rows.job(job(1)).getProviderRefundId()))
+                .findFirst()
+                .orElseThrow();
+        ask(9, BAND);
+
+        deliver(thinEvent(CLUB, repeat));
+        deliver(thinEvent(CLUB, repeat));
+        fixture.runAndSend();
+
+        assertThat(stripe.paidOrPendingAmounts("pi_9")).containsExactly(1_500L);
+        List<String> orphans = store.transactions.read(sql ->
+                sql.selectFrom(PROVIDER_OBSERVATIONS).where(Orphans.IS_OPEN).fetch(PROVIDER_OBSERVATIONS.PAYLOAD));
+        assertThat(orphans).singleElement().asString().contains(repeat, CLUB);
+
+        // Operators find the refund's payment in the seller's dashboard, and have it read.
+        var shown = new ValidPaymentRequest(SHOP, "order-1", payment(1, CLUB).providerRef(), null);
+        registrations.lookUpAndRegister(shown, "ann");
+        assertThat(store.rows.openCases("order-1")).singleElement().asString().contains("paid_twice");
+    }
+
+    private void deliver(WebhookMessage.OfSeller webhook) {
+        var inbox = new EvidenceInbox(store.transactions);
+        inbox.store(webhooks(), ((WebhookMessage.Authentic) inbox.unwrap(webhooks(), webhook)).event());
     }
 
     private static WebhookMessage.OfSeller thinEvent(String seller, String refund) {
@@ -445,7 +475,7 @@ class SellersTest {
     private boolean isKept(String seller, String payment) {
         var event = new WebhookMessage.OfSeller(
                 seller, List.of(payment), new WebhookMessage.CaptureChanged(List.of(payment)));
-        return new EvidenceInbox(store.transactions).isAboutRegisteredPayment(webhooks(), event);
+        return new EvidenceInbox(store.transactions).unwrap(webhooks(), event).equals(event.message());
     }
 
     private Origin webhooks() {

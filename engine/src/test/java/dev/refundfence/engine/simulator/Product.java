@@ -527,11 +527,7 @@ class Product {
         switch (message) {
             case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
             case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);
-            case WebhookMessage.OfSeller ofSeller -> {
-                if (inbox.isAboutRegisteredPayment(source, ofSeller)) {
-                    store(ofSeller.message());
-                }
-            }
+            case WebhookMessage.OfSeller ofSeller -> store(inbox.unwrap(source, ofSeller));
             case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
             case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
             case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());

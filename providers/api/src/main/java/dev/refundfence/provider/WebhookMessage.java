@@ -79,8 +79,8 @@ public sealed interface WebhookMessage {
      * An authentic webhook from a seller's account. A platform gets those for all that its sellers do, so {@code message} is dropped
      * unless the payment is registered with this seller.
      *
-     * @param providerPaymentIds the ids under which the message's payment may be registered. Empty if the message names only a refund,
-     *     which must then be a known refund of such a payment
+     * @param providerPaymentIds the ids under which the message's payment may be registered. Empty if the message names only a refund.
+     *     Unless that is a known refund of such a payment, its id and the seller are only listed for operators
      */
     record OfSeller(String seller, List<String> providerPaymentIds, WebhookMessage message) implements WebhookMessage {
 

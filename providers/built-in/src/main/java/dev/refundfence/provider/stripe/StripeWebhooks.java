@@ -116,14 +116,12 @@ final class StripeWebhooks implements WebhookReader {
             if (message instanceof WebhookMessage.Ignored) {
                 return message;
             }
-            // A thin event names no payment. Kept as an orphan, one seller's refund would hold up the sends of all
-            // others. So it counts only if its refund is known.
-            boolean namesRefund = message instanceof Authentic(ProviderEvent about) && about.isChangeNotice();
-            return paymentIds.isEmpty() && !namesRefund
-                    ? new WebhookMessage.Ignored(
-                            "a seller's event names no payment, so a dispute or a seller's own refund can go"
-                                    + " unnoticed: give the endpoint for connected accounts the payload style snapshot")
-                    : new WebhookMessage.OfSeller(seller, paymentIds, message);
+            // A thin event about a dispute or a charge may be our only news of that money. Unreadable, it changes no
+            // payment and is shown to operators.
+            if (paymentIds.isEmpty() && message instanceof Authentic(ProviderEvent about) && about.isUnreadable()) {
+                return message;
+            }
+            return new WebhookMessage.OfSeller(seller, paymentIds, message);
         }
 
         private static WebhookMessage parse(StripeBody event, String text) {

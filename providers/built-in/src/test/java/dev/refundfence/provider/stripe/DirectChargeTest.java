@@ -131,7 +131,7 @@ class DirectChargeTest {
     }
 
     @Test
-    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_passed_on_only_for_a_refund() {
+    void the_connect_endpoint_has_its_own_secret_and_a_sellers_thin_event_is_kept_whole_unless_it_names_a_refund() {
         stripe.refundInDashboard("pi_fee", 100);
         Webhook webhook = stripe.signedWebhook(stripe.events().getFirst());
         var both = new StripeWebhooks(
@@ -156,11 +156,14 @@ class DirectChargeTest {
                     assertThat(ofSeller.seller()).isEqualTo(SELLER);
                     assertThat(ofSeller.providerPaymentIds()).isEmpty();
                 });
-        String dispute = thin.formatted(SELLER).replace("refund.updated", "charge.dispute.created");
-        assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", dispute))
-                .isInstanceOfSatisfying(
-                        WebhookMessage.Ignored.class,
-                        ignored -> assertThat(ignored.warning()).contains("snapshot"));
+        for (String type : List.of("charge.dispute.created", "charge.refunded")) {
+            String event = thin.formatted(SELLER).replace("refund.updated", type);
+            assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", event))
+                    .isInstanceOfSatisfying(WebhookMessage.Authentic.class, kept -> {
+                        assertThat(kept.event().isUnreadable()).isTrue();
+                        assertThat(kept.event().reply().payload()).isEqualTo(event);
+                    });
+        }
         assertThat(StripeWebhooks.StripeEvents.read("acct_1/test", thin.formatted("acct_1")))
                 .isInstanceOf(WebhookMessage.Authentic.class);
     }
