@@ -179,13 +179,15 @@ public final class LockedOutflow {
             setAmount(report.amount());
         }
         // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
-        // again. afterProof ignores a success that the provider has confirmed before, so call afterHint first.
+        // again. If they have confirmed it and a webhook says that it failed, they must look again. afterProof ignores
+        // a
+        // status that the provider has proven before, so call afterHint first.
         if (origin.source() == ReportSource.EVENT
                 && outflow().kind() == OutflowKind.REFUND
                 && status.overruled()
-                && status.proven() == Status.SUCCEEDED
-                && report.status() == Status.SUCCEEDED) {
-            status = status.afterHint(Status.SUCCEEDED, false, origin.failureIsFinal(), now);
+                && status.proven() == report.status()
+                && report.status() != Status.PENDING) {
+            status = status.afterHint(report.status(), false, origin.failureIsFinal(), now);
         }
         setStatus(status.afterProof(
                 report.status(), origin.grade() == Origin.Grade.LATEST_PROOF, origin.failureIsFinal(), now));

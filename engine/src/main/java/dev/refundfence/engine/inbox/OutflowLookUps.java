@@ -138,7 +138,8 @@ public final class OutflowLookUps {
     }
 
     /**
-     * Stores the refund that a look-up has found. If a newer claim exists, the result still counts as a proof, but not as the latest.
+     * Stores the refund that a look-up has found. If a newer claim exists, the result still counts as a proof, but not as the latest,
+     * unless it repeats a failure that was proven before the claim.
      *
      * @param shown must have a {@link ProviderEvent#refund}
      */
@@ -152,6 +153,13 @@ public final class OutflowLookUps {
             }
             LockedOutflow outflow = LockedOutflow.lock(sql, claim.outflow().id());
             boolean newest = outflow.row().getAttempt() == claim.attempt();
+            // An overtaken look-up that only repeats the failure known at its claim must not reverse money that the
+            // provider has paid since.
+            if (!newest
+                    && reported.status() == Status.FAILED
+                    && claim.outflow().status().proven() == Status.FAILED) {
+                return true;
+            }
             if (reported.status() == Status.FAILED && refund != null && lateSendMayStillPay(refund, contract)) {
                 if (newest) {
                     setStatusAndNextLookUp(outflow, outflow.outflow().status(), null, contract);

@@ -210,6 +210,61 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
+    void a_second_return_frees_the_money_once_a_look_up_has_agreed_with_the_operators() {
+        confirmAfterReturn();
+        provider.refunds.getFirst().status = Status.SUCCEEDED;
+        books.lookUp();
+
+        change(0, Status.FAILED);
+
+        assertThat(books.entries()).containsExactly("reversed 0");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FULL, false", "FULL, true", "THIN, false"})
+    void a_failure_that_may_be_the_overruled_one_frees_nothing_and_asks_operators_once(
+            DashboardProvider.Form form, boolean isProof) {
+        confirmAfterReturn();
+
+        books.inbox.store(
+                Reports.webhooks(StoreFixture.LEDGER, provider.name, isProof),
+                provider.event(provider.refunds.getFirst(), form));
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).containsExactly("hint_unproven");
+
+        confirm(OutflowKind.REFUND);
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void late_reports_of_the_first_return_do_not_free_money_that_was_paid_since() {
+        confirmAfterReturn();
+        var refund = provider.refunds.getFirst();
+        var oldFailure = provider.event(refund, DashboardProvider.Form.FULL);
+        var stalled = books.lookUps
+                .claim(store.rows.outflow(refund.id).getId(), provider.contract())
+                .orElseThrow();
+        refund.status = Status.SUCCEEDED;
+        books.lookUp();
+
+        books.lookUps.storeFoundRefund(stalled, oldFailure);
+        books.tell(oldFailure);
+        books.lookUp();
+
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    private void confirmAfterReturn() {
+        refundInDashboard();
+        change(0, Status.FAILED);
+        confirm(OutflowKind.REFUND);
+    }
+
+    @Test
     void a_refund_that_is_dismissed_against_its_proof_stays_a_suspect() {
         refundInDashboard();
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);

@@ -157,6 +157,12 @@ public record OutflowStatus(
             return this;
         }
         boolean operatorsDecisionStands = overruled && shown == proven;
+        // Example: a refund of 30.00 fails, operators confirm that it was paid after all, and a webhook then reports a
+        // failure. That is a second return or a late report of the first, and the provider shows "failed" as it did
+        // when operators overruled it. So the 30.00 still count, and operators must decide again.
+        if (operatorsDecisionStands && isConfirmedAgainstFailure() && openHint != null && !openHint.refutable()) {
+            return withOpenHint(new OpenHint(Status.FAILED, false, openHint.since(), 0, true));
+        }
         boolean hintMayBeNewer = !failed
                 && openHint != null
                 && (openHint.reportedStatus() == Status.FAILED
@@ -182,10 +188,12 @@ public record OutflowStatus(
         }
         // Example: the provider answers "failed", and a look-up then shows "succeeded". When the provider's visibility
         // delay has passed, so that the look-up cannot be showing old data, we treat the money as paid, although the
-        // provider has promised that its failures are final.
+        // provider has promised that its failures are final. If operators have confirmed the money already, the
+        // look-up only agrees with them. Its proof must replace the failure, or a second return would not be news.
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
-                    || now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
+                    ? !isConfirmedAgainstFailure()
+                    : now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
             return mayBeStale
                     ? afterHint(shown, false, true, now)
                     : afterProof(shown, true, false, now).withOpenHint(null);
@@ -286,10 +294,16 @@ public record OutflowStatus(
 
     /**
      * The status in the latest proof; null if there is no proof. Also null if the proof was of a failure, and a later hint has made the
-     * outflow lower the balance again or is overdue.
+     * outflow lower the balance again, or contradicts that failure and is overdue.
      */
     private @Nullable Status currentProof() {
-        return proven == Status.FAILED && (state == OutflowState.REPORTED || isOverdue()) ? null : proven;
+        boolean isContradicted = state == OutflowState.REPORTED || (state == OutflowState.REVERSED && isOverdue());
+        return proven == Status.FAILED && isContradicted ? null : proven;
+    }
+
+    /** Whether operators have confirmed the outflow although the provider's latest proof is of its failure. */
+    private boolean isConfirmedAgainstFailure() {
+        return state == OutflowState.CONFIRMED && proven == Status.FAILED;
     }
 
     /**
