@@ -179,9 +179,8 @@ public final class LockedOutflow {
             setAmount(report.amount());
         }
         // If operators have dismissed a refund and a webhook then says that it succeeded, it must lower the balance
-        // again. If they have confirmed it and a webhook says that it failed, they must look again. afterProof ignores
-        // a
-        // status that the provider has proven before, so call afterHint first.
+        // again. If they have confirmed it and a webhook says that it failed, they must look again. afterProof
+        // ignores a status that the provider has proven before, so call afterHint first.
         if (origin.source() == ReportSource.EVENT
                 && outflow().kind() == OutflowKind.REFUND
                 && status.overruled()
