@@ -37,6 +37,8 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.commit_counters TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_seal TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals_alone TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.acts_alone TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.SPRING_SESSION TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.SPRING_SESSION_ATTRIBUTES TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (roles, issued_at) ON `${schema}`.sso_accounts TO ${accounts};

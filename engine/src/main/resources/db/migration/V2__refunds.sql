@@ -186,3 +186,28 @@ DROP PROCEDURE IF EXISTS erase_refund_jobs;
 -- Every call about the payment names it. It cannot change once a refund was sent.
 ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
 ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;
+
+-- Each refund and decision that one operator has made without a second (AloneLimits). The audit log says who and when.
+CREATE TABLE acts_alone (
+    id                  BIGINT       NOT NULL AUTO_INCREMENT,
+    -- The payment as its provider knows it, so that registering it under another caller or id does not renew its limit.
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    -- Null for a decision about the payment.
+    operation_key       VARCHAR(128) NULL,
+    amount_minor        BIGINT       NOT NULL,
+    currency            CHAR(3)      NOT NULL,
+    CONSTRAINT pk_acts_alone PRIMARY KEY (id),
+    CONSTRAINT ck_acts_alone_amount CHECK (amount_minor > 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_acts_alone_payment ON acts_alone (provider_payment_id);
+
+-- The sum of one day's acts_alone. utc_day is the midnight at which the day begins.
+CREATE TABLE daily_totals_alone (
+    currency    CHAR(3)     NOT NULL,
+    utc_day     DATETIME(6) NOT NULL,
+    total_minor BIGINT      NOT NULL,
+    CONSTRAINT pk_daily_totals_alone PRIMARY KEY (currency, utc_day)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -64,7 +64,8 @@ public final class Blocked {
         String waiting = "SELECT COUNT(*) FROM information_schema.processlist"
                 + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query')"
                 + " AND (info LIKE '%for update%' OR info LIKE 'update %'"
-                + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%')";
+                + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%'"
+                + " OR info LIKE 'insert into %daily_totals_alone%')";
         return sql.fetchSingle(waiting).get(0, Long.class) > 0;
     }
 }

@@ -27,6 +27,7 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
@@ -95,9 +96,11 @@ public final class StoreFixture implements AutoCloseable {
 
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
 
-    /** Each may decide 50.00 EUR alone. */
+    /** Acting alone is on, so that every attack on four eyes also tries to get under its limit: 1.00 EUR of a payment. */
+    public static final AloneLimits ALONE = new AloneLimits(Map.of("EUR", 100L), Map.of("EUR", Money.MAX_MINOR));
+
     public static final OperatorPermissions STAFF =
-            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), Map.of("EUR", 5_000L));
+            staff(Map.of("ann", BOTH_ROLES, "bob", BOTH_ROLES, "cleo", BOTH_ROLES), ALONE);
 
     static final int CONNECTIONS = 24;
 
@@ -177,18 +180,17 @@ public final class StoreFixture implements AutoCloseable {
             Function<String, ProviderContract> contracts,
             DailyLimits limits,
             Map<String, Long> approvalAbove) {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, null, request -> {});
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, ALONE, null, request -> {});
     }
 
     /** With fixed roles, by the name in any case. */
-    public static OperatorPermissions staff(
-            Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+    public static OperatorPermissions staff(Map<String, Set<OperatorPermissions.Role>> roles, AloneLimits alone) {
         return new OperatorPermissions(
                 name -> roles.entrySet().stream()
                         .filter(entry -> entry.getKey().equalsIgnoreCase(name))
                         .flatMap(entry -> entry.getValue().stream())
                         .collect(Collectors.toSet()),
-                aloneUpTo);
+                alone);
     }
 
     public static ProviderContract contract(String provider) {

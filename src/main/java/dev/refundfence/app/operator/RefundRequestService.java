@@ -2,7 +2,9 @@ package dev.refundfence.app.operator;
 
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
@@ -51,16 +53,32 @@ public final class RefundRequestService {
         }
     }
 
-    /** {@code status}: {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail. */
+    /**
+     * What has become of an operator's request for a refund.
+     *
+     * @param status {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail.
+     * @param awaitsApproval Whether the refund waits for another operator's approval. False if it is within the limits for acting alone.
+     */
     public record RequestResult(
             String caller,
             String operationKey,
             String status,
+            boolean awaitsApproval,
             @Nullable String code,
             @Nullable String detail) {}
 
-    /** Requests the refund, which then waits for another operator's approval. A dry run stores nothing. */
+    /** Requests the refund. It waits for another operator's approval, unless one may act alone. A dry run stores nothing. */
     public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
+        return request(requests, refund, dryRun, operator);
+    }
+
+    /** Requests a refund that waits for another operator's approval whatever its amount. */
+    public RequestResult requestApproval(OperatorRefund refund, String operator) {
+        return request(requests.withoutActingAlone(), refund, false, operator);
+    }
+
+    private static RequestResult request(
+            RefundRequests requests, OperatorRefund refund, boolean dryRun, String operator) {
         if (!VisibleCallers.isVisible(refund.caller())) {
             throw CallerAccessInterceptor.accessDenied();
         }
@@ -91,10 +109,8 @@ public final class RefundRequestService {
 
     private static RequestResult toRequestResult(OperatorRefund refund, AcceptAnswer answer) {
         return switch (answer) {
-            case AcceptAnswer.Accepted now ->
-                new RequestResult(refund.caller(), refund.operationKey(), "accepted", null, null);
-            case AcceptAnswer.AlreadyAccepted before ->
-                new RequestResult(refund.caller(), refund.operationKey(), "already_accepted", null, null);
+            case AcceptAnswer.Accepted now -> accepted(refund, "accepted", now.refund());
+            case AcceptAnswer.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
             case AcceptAnswer.Refused refusal -> refused(refund, refusal.code().word(), refusal.message());
             case AcceptAnswer.Conflict conflict ->
                 refused(
@@ -104,7 +120,12 @@ public final class RefundRequestService {
         };
     }
 
+    private static RequestResult accepted(OperatorRefund refund, String status, RefundStatus stored) {
+        boolean awaitsApproval = Reviews.HELD_APPROVAL.equals(stored.waitsFor());
+        return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null);
+    }
+
     private static RequestResult refused(OperatorRefund refund, String code, String detail) {
-        return new RequestResult(refund.caller(), refund.operationKey(), "refused", code, detail);
+        return new RequestResult(refund.caller(), refund.operationKey(), "refused", false, code, detail);
     }
 }

@@ -50,6 +50,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sso single sign-on for operators
  * @param review the rules for reviews
  * @param approval which of callers' refunds an operator must approve before they are sent
+ * @param alone how much operators may refund and decide without a second person
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
@@ -88,7 +89,8 @@ public record RefundsProperties(
         @DefaultValue List<@Valid Operator> operators,
         @DefaultValue @Valid SsoProperties sso,
         @DefaultValue Review review,
-        @DefaultValue Approval approval) {
+        @DefaultValue Approval approval,
+        @DefaultValue Alone alone) {
 
     private static final String POSITIVE_RULE = "must be longer than zero, for example 30s";
     private static final String RETENTION_RULE = "must be 1d to 36500d";
@@ -328,14 +330,10 @@ public record RefundsProperties(
     /**
      * The rules for operators' decisions on refunds in manual review.
      *
-     * @param fourEyesAbove The largest amount, in minor units, up to which one operator may confirm alone that a refund was paid or not
-     *     paid, in the clear cases that docs/how-to/reviews.md lists. A currency that is not listed always needs a second operator.
      * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
      *     that is already encrypted.
      */
-    public record Review(
-            @DefaultValue Map<String, Long> fourEyesAbove,
-            @DefaultValue("false") boolean allowPlainHttp) {}
+    public record Review(@DefaultValue("false") boolean allowPlainHttp) {}
 
     /**
      * Which of callers' refunds an operator must approve before they are sent.
@@ -348,6 +346,25 @@ public record RefundsProperties(
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Approval {
             above = withUpperCaseCurrencies(above);
+        }
+    }
+
+    /**
+     * How much operators may refund and decide without a second person. A currency needs both limits.
+     *
+     * @param perPayment How many minor units of one payment reviewers may refund or decide without a second person, in all (see
+     *     docs/how-to/reviews.md). By default, and in a currency that is not listed, everything needs two people.
+     * @param perDay How many minor units all reviewers together may refund or decide without a second person in one day (UTC). Required
+     *     for each currency of {@code per-payment}.
+     */
+    public record Alone(
+            @DefaultValue Map<String, Long> perPayment,
+            @DefaultValue Map<String, Long> perDay) {
+
+        /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
+        public Alone {
+            perPayment = withUpperCaseCurrencies(perPayment);
+            perDay = withUpperCaseCurrencies(perDay);
         }
     }
 

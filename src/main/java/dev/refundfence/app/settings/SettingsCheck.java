@@ -38,6 +38,9 @@ public final class SettingsCheck {
             "refunds.rewrite-docs",
             "refunds.seed");
 
+    private static final Map<String, List<String>> SUCCESSORS =
+            Map.of("refunds.review.four-eyes-above", List.of("refunds.alone.per-payment", "refunds.alone.per-day"));
+
     private SettingsCheck() {}
 
     /** The settings of this environment, from which it removes the variables that Kubernetes adds for Services. */
@@ -144,6 +147,7 @@ public final class SettingsCheck {
                 adapterKeys.put(group, keys);
             }
         });
-        return new KnownSettings(PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME);
+        return new KnownSettings(
+                PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME, SUCCESSORS);
     }
 }

@@ -80,8 +80,13 @@ final class SettingsValidator {
                         () -> WebhookSecret.decode(hook.secret()));
             }
         });
-        checkAmounts(
-                errors, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
+        RefundsProperties.Alone alone = settings.alone();
+        checkAmounts(errors, "refunds.alone.per-payment.", alone.perPayment());
+        checkAmounts(errors, "refunds.alone.per-day.", alone.perDay());
+        addErrorUnless(
+                errors,
+                alone.perPayment().keySet().equals(alone.perDay().keySet()),
+                "refunds.alone.per-payment and refunds.alone.per-day must name the same currencies, because acting alone needs both limits");
         checkAmounts(errors, "refunds.approval.above.", settings.approval().above());
         checkReferences(errors, settings);
         return List.copyOf(errors);

@@ -27,6 +27,7 @@ import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
@@ -162,6 +163,7 @@ public class StoreConfiguration {
                 contractByProvider(providers),
                 limits,
                 properties.approval().above(),
+                aloneLimits(properties),
                 admissions,
                 dispatcher::startWorkflowAtOnce);
     }
@@ -206,7 +208,12 @@ public class StoreConfiguration {
                 .filter(Set.of("reviewer", "approver")::contains)
                 .map(role -> OperatorPermissions.Role.valueOf(role.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toSet());
-        return new OperatorPermissions(roles, properties.review().fourEyesAbove());
+        return new OperatorPermissions(roles, aloneLimits(properties));
+    }
+
+    private static AloneLimits aloneLimits(RefundsProperties properties) {
+        return new AloneLimits(
+                properties.alone().perPayment(), properties.alone().perDay());
     }
 
     @Bean

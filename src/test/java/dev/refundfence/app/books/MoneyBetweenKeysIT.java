@@ -172,13 +172,13 @@ class MoneyBetweenKeysIT {
         ends(payment, "sent after the pause", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
     }
 
-    /** One operator may decide up to 50.00 CHF alone. */
+    /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
     void one_reviewer_cannot_book_their_own_request_by_a_false_line() throws IOException {
         PaymentScene payment = captured("alone", 10_000, "CHF");
-        payment.operatorAsks(4_000);
+        payment.operatorAsks(6_000);
 
-        payment.uploadFalseLine(folder, 4_000);
+        payment.uploadFalseLine(folder, 6_000);
         Response booking = payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_false_alone\"");
 
         assertThat(booking.brief()).isEqualTo("409 not_applicable");

@@ -54,8 +54,8 @@ class CallerAccessTest {
             GET /desk/payment?caller=shop&id=$payment
             GET /desk/payment?caller%5B%5D=shop&id=$payment
             POST /desk/payment/decide caller=shop&id=$payment
-            GET /desk/new-refund?key=desk-0123456789abcdef&caller=shop
-            POST /desk/new-refund key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
+            GET /desk/payment/refund?caller=shop&id=$payment&key=desk-$hex&amount=1
+            POST /desk/payment/refund caller=shop&id=$payment&key=desk-$hex&minor=1&currency=EUR&seen=1&alone=true&reason=r
             POST /desk/new-refund/provider provider=ledger&id=debit-$payment&caller=shop
             GET /desk/approvals
             GET /desk/approval?caller=shop&key=$asked
@@ -212,7 +212,7 @@ class CallerAccessTest {
     void forms_offer_only_the_operators_callers_and_pages() {
         new Scene().fill("$payment");
 
-        assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund?key=desk-0123456789abcdef"))
+        assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))
                 .allSatisfy(page -> assertThat(outsider.get(page).body()).doesNotContain(">shop<", "/desk/audit"));
         assertThat(insider.get("/desk/batches/new").body()).contains(">shop<");
     }

@@ -53,7 +53,7 @@ class OperatorCommandsTest {
                 new Command(
                         "allowed alone",
                         "applied",
-                        by -> by.decision("ann", inReview(), NOTHING_MOVED).get()),
+                        by -> by.decision("ann", smallInReview(), NOTHING_MOVED).get()),
                 new Command(
                         "allowed for two",
                         "awaiting_approval",
@@ -119,6 +119,13 @@ class OperatorCommandsTest {
     void the_form_for_many_refuses_a_resolution_that_rests_on_facts_of_its_own() {
         assertThat(new Forms().decisionInBulk("ann", inReview(), TRANSFER).get())
                 .isEqualTo("not_in_bulk");
+    }
+
+    /** Within the limit for acting alone. */
+    private long smallInReview() {
+        var request = StoreFixture.request(store.payment(), 100);
+        store.acceptances.accept(request);
+        return store.toReview(store.claimed(store.rows.jobId(request.key()))).jobId();
     }
 
     private long inReview() {

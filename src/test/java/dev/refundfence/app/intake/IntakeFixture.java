@@ -114,7 +114,9 @@ final class IntakeFixture implements AutoCloseable {
                 RefundIntake.class,
                 () -> StoreFixture.intake(transactions, name -> LedgerContract.DEFAULT));
         beans.registerBean(
-                "operatorPermissions", OperatorPermissions.class, () -> StoreFixture.staff(Map.of(), Map.of()));
+                "operatorPermissions",
+                OperatorPermissions.class,
+                () -> StoreFixture.staff(Map.of(), StoreFixture.ALONE));
     }
 
     private void hear(MetricEvent news) {

@@ -95,7 +95,7 @@ class ProviderFieldsIT {
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
         assertThat(RefusalScene.desk().open("/desk/refund" + query).text())
-                .contains("New refund cannot send those")
+                .contains("cannot send those")
                 .doesNotContain("Ask for a new refund");
     }
 }

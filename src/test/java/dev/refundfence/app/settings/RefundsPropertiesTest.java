@@ -100,8 +100,6 @@ class RefundsPropertiesTest {
                 "refunds.callers.shop.secrets|too short",
                 "refunds.callers.shop.requests-per-second|0",
                 "refunds.callers.shop.bearer-key-hashes|the key itself",
-                "refunds.review.four-eyes-above.TWD|-1",
-                "refunds.review.four-eyes-above.dollars|1",
                 "refunds.approval.above.EUR|-1",
                 "refunds.approval.above.ERU|1",
                 "refunds.callers.shop.events.url|ftp://shop/hook",
@@ -373,7 +371,7 @@ class RefundsPropertiesTest {
         "refunds.providers.ledger.base-url, https://",
         "refunds.providers.ledger.contract.polling, a duration",
         "refunds.providers.ledger.webhook-secrets[1], without gaps",
-        "refunds.review.four-eyes-above.eur, a whole number",
+        "refunds.alone.per-day.eur, a whole number",
         "refunds.callers.shop, a group",
         "server.port, a whole number"
     })

@@ -45,7 +45,7 @@ class UnknownSettingsTest {
         "refunds.callers.shop.limit.EUR, refunds.callers.shop.limits.EUR",
         "refunds.caller.shop.limits.EUR, refunds.callers.shop.limits.EUR",
         "refunds.callers.shop.event.url, refunds.callers.shop.events.url",
-        "refunds.review.for-eyes-above.EUR, refunds.review.four-eyes-above.EUR",
+        "refunds.alone.per-paymet.EUR, refunds.alone.per-payment.EUR",
         "refunds.operators[0].caller, refunds.operators[0].callers",
         "refunds.db.disk-may-lack, refunds.db.disk-may-lag",
         "refunds.sweep.every, refunds.sweep-every",
@@ -59,7 +59,7 @@ class UnknownSettingsTest {
         "approval.above.EUR, refunds.approval.above.EUR",
         "REFUNDS_APPROVALS_ABOVE_EUR, REFUNDS_APPROVAL_ABOVE_EUR",
         "REFUNDS_CALLERS_SHOP_LIMIT_EUR, REFUNDS_CALLERS_SHOP_LIMITS_EUR",
-        "REFUNDS_REVIEW_FOUR_EYES_ABOVE_EUR, REFUNDS_REVIEW_FOUREYESABOVE_EUR",
+        "REFUNDS_ALONE_PER_DAY_EUR, REFUNDS_ALONE_PERDAY_EUR",
         "REFUNDS_DB_PASWORD, REFUNDS_DB_PASSWORD",
         "REFUNDS_RETENSION, REFUNDS_RETENTION",
         "REFUNDS_PROVIDERS_STRIPE_SEND_REASONS, REFUNDS_PROVIDERS_STRIPE_SENDREASON",
@@ -71,6 +71,30 @@ class UnknownSettingsTest {
         set(name, SECRET);
 
         assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "refunds.review.four-eyes-above.EUR, refunds.alone.per-payment and refunds.alone.per-day",
+        "REFUNDS_REVIEW_FOUREYESABOVE_EUR, REFUNDS_ALONE_PERPAYMENT and REFUNDS_ALONE_PERDAY"
+    })
+    void former_name_is_refused_with_its_successors(String name, String successors) {
+        set(name, "5000");
+
+        assertThat(errors()).containsExactly(name + " is no longer a setting; see CHANGELOG.md, and use " + successors);
+    }
+
+    @Test
+    void a_sole_owner_may_act_alone_only_with_both_limits() {
+        set("refunds.operators[0].roles", "reviewer");
+        set("REFUNDS_ALONE_PERPAYMENT_EUR", "5000");
+        assertThat(errors()).singleElement().asString().contains("must name the same currencies");
+
+        set("refunds.alone.per-day.EUR", "-1");
+        assertThat(errors()).singleElement().asString().startsWith("refunds.alone.per-day.EUR must be");
+
+        set("refunds.alone.per-day.EUR", "20000");
+        assertThat(errors()).isEmpty();
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.rules.CallResult;
+import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.types.BeginAnswer;
@@ -81,7 +82,8 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         // B's dispatcher reads this table before it hands out any refund. So B waits until A has claimed and sent.
         owner.execute("LOCK TABLES provider_rate_limits WRITE");
         var noLimits = new DailyLimits(Map.of());
-        var intake = new RefundIntake(database, any -> provider.contract(), noLimits, Map.of(), null, request -> {});
+        var intake = new RefundIntake(
+                database, any -> provider.contract(), noLimits, Map.of(), AloneLimits.NONE, null, request -> {});
         intake.accept(new ValidRefundRequest(key, PAYMENT_ID, AMOUNT, ValidRefundRequest.Extras.NONE));
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);

@@ -23,6 +23,8 @@ public final class OperatorActions {
     /** The values of {@code operator_actions.action}. */
     public enum Kind implements LowerCaseEnum {
         REQUEST_REFUND,
+        /** An operator requested a refund that needed no second operator. */
+        REFUND_ALONE,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */
@@ -33,8 +35,10 @@ public final class OperatorActions {
         ERASE_PAYMENT,
         /** A paid refund's money came back to us, and an operator marked that return as dealt with. */
         HANDLE_RETURN,
-        /** An operator decided a refund in manual review, or a question about a payment, without a second operator's approval. */
+        /** An operator had a refund in manual review looked up again. Version 0.1.0 also wrote this for {@link #RESOLVE_ALONE}. */
         RESOLVE,
+        /** An operator decided about the money of a refund or a payment without a second operator. */
+        RESOLVE_ALONE,
         PROPOSE_RESOLUTION,
         APPROVE_RESOLUTION,
         REJECT_RESOLUTION,

@@ -45,7 +45,7 @@ public final class Holds {
         this.transactions = transactions;
     }
 
-    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither its own, nor its batch's. */
+    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: not its own, its batch's, or its requester's alone. */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row());
     }

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How much a caller may refund per day (UTC, by the database's clock), across all instances. Limits the damage from a stolen secret. A
- * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval.
+ * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval,
+ * if it needs one.
  *
  * @param byCaller each caller's limits in minor units, by upper-case currency. A caller that has none is unlimited; the others may refund
  *     only in their listed currencies

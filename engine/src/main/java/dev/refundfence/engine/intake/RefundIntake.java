@@ -67,6 +67,7 @@ public final class RefundIntake {
     private final Function<String, @Nullable ProviderContract> contracts;
     private final DailyLimits limits;
     private final Map<String, Long> approvalAbove;
+    private final AloneLimits aloneLimits;
     private final @Nullable Admissions admissions;
     private final Consumer<ValidRefundRequest> startWorkflow;
 
@@ -74,6 +75,7 @@ public final class RefundIntake {
      * @param contracts the contract of a provider by its name; null for a provider that is not configured here
      * @param approvalAbove how many minor units of one payment may be refunded without an approval, by upper-case currency. If it is empty
      *     there is no limit; otherwise the limit of an unlisted currency is zero
+     * @param aloneLimits how much operators may refund without an approval
      * @param admissions lets a new refund skip the dispatcher's queue if nothing waits there; null to queue every refund
      * @param startWorkflow starts the workflow of a refund that has skipped the queue, after the commit; must not block
      */
@@ -82,9 +84,11 @@ public final class RefundIntake {
             Function<String, @Nullable ProviderContract> contracts,
             DailyLimits limits,
             Map<String, Long> approvalAbove,
+            AloneLimits aloneLimits,
             @Nullable Admissions admissions,
             Consumer<ValidRefundRequest> startWorkflow) {
         this.approvalAbove = Map.copyOf(approvalAbove);
+        this.aloneLimits = aloneLimits;
         this.transactions = transactions;
         this.limits = limits;
         this.contracts = contracts;
@@ -94,7 +98,13 @@ public final class RefundIntake {
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
     public RefundIntake withoutWorkflowStart() {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, admissions, request -> {});
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, aloneLimits, admissions, request -> {});
+    }
+
+    /** A copy in which every operator's request waits for an approval, for an operator who was told that it would. */
+    public RefundIntake withoutActingAlone() {
+        return new RefundIntake(
+                transactions, contracts, limits, approvalAbove, AloneLimits.NONE, admissions, startWorkflow);
     }
 
     /**
@@ -108,8 +118,8 @@ public final class RefundIntake {
     }
 
     /**
-     * As {@link #accept(ValidRefundRequest)}. {@code operator}: the person who asks, and whose request a second operator must approve; null
-     * if the caller (the calling service) asks.
+     * As {@link #accept(ValidRefundRequest)}. {@code operator}: the person who asks, and whose request a second operator must approve unless
+     * it is within the {@link AloneLimits}; null if the caller (the calling service) asks.
      */
     public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
         return logAnswerAndRecordRefusal(request, operator, storeOrReplay(request, operator));
@@ -533,12 +543,17 @@ public final class RefundIntake {
         boolean lacksCallersMetadata =
                 operator != null && request.extras().metadata().isEmpty();
         SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
+        boolean isAlone = operator != null
+                && batch == null
+                && refusal == null
+                && knowsOtherMoney(request, payment.row())
+                && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
         if (operator != null && batch == null) {
             OperatorActions.record(
                     sql,
                     new OperatorActions.Action(
                             operator,
-                            OperatorActions.Kind.REQUEST_REFUND,
+                            isAlone ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
                             OperatorActions.ActionTarget.refund(row),
                             refusal == null ? null : "refused: " + refusal.word(),
                             row.getReason()));
@@ -556,15 +571,18 @@ public final class RefundIntake {
                         request.amount().minor(),
                         () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row()));
         boolean awaitsApproval =
-                needsApproval && (batch == null || !batch.terms().isApproved());
+                needsApproval && !isAlone && (batch == null || !batch.terms().isApproved());
         if (batch != null) {
             setBatchColumns(row, payment.row(), batch, needsApproval);
+        }
+        if (isAlone) {
+            setApprovedByRequester(row, payment, operator);
         }
         if (awaitsApproval) {
             Holds.requireApproval(row, operator);
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (batch == null && !isOnlyLookedUp) {
+        } else if (batch == null && operator == null && !isOnlyLookedUp) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
@@ -575,14 +593,38 @@ public final class RefundIntake {
             row = cancelUnlessPaid(sql, row);
         }
 
-        // An operator's request is added to the daily total only when it is approved, so that one operator alone cannot
-        // use up a caller's daily limit.
-        boolean countsNow = batch == null ? operator == null : !isOfCancelledBatch;
+        // An operator's request is added to the daily total only when it may be sent, so that requests which nobody
+        // approves cannot use up a caller's daily limit.
+        boolean countsNow = batch == null ? operator == null || isAlone : !isOfCancelledBatch;
         Refused overLimit = countsNow ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
                         new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    /**
+     * Whether the requester knows what else has left the payment, which an approver would be shown. For example, a script that asks for
+     * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver.
+     */
+    private static boolean knowsOtherMoney(ValidRefundRequest request, PaymentsRecord payment) {
+        return request.seenRefundableMinor() != null
+                || StoredPayment.of(payment).refundableMinor() == payment.getCapturedMinor();
+    }
+
+    /**
+     * Stores the refund like a line of an approved batch. So a later correction of its payment voids this approval too, and the check
+     * before its send stops it for any refund that the operator has not seen.
+     */
+    private static void setApprovedByRequester(RefundJobsRecord row, LockedPayment payment, @Nullable String operator) {
+        row.setRequestedBy(operator);
+        row.setLane(Lane.SINGLE);
+        row.setApprovalRequired(true);
+        row.setApprovedDigest(Holds.approvalDigest(row, payment.row()));
+        row.setNewestChecked(payment.allBooks().refunds().stream()
+                .mapToLong(PaymentBooks.Refund::id)
+                .max()
+                .orElse(0));
     }
 
     private static boolean haveOtherRefundsTakenRoom(PaymentsRecord payment, ValidRefundRequest request) {

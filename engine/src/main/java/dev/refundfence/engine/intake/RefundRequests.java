@@ -19,6 +19,11 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         return new RefundRequests(intake.withoutWorkflowStart(), payments, registrations);
     }
 
+    /** See {@link RefundIntake#withoutActingAlone}. */
+    public RefundRequests withoutActingAlone() {
+        return new RefundRequests(intake.withoutActingAlone(), payments, registrations);
+    }
+
     /**
      * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries one. That
      * payment stays registered even if the refund is refused. If the payment is already stored under another payment id, the refund refers

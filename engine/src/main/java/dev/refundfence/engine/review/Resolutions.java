@@ -16,6 +16,7 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.BookingRules;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.DecisionStep;
@@ -54,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles operators' decisions about refunds and payments, for the web pages, the API and the command line. One operator proposes a
- * decision, and most need a second to approve it. Both steps check the operator's role, that the facts are as the operator saw them, and
+ * decision, and a second approves it, unless it is within the limits for acting alone. Both steps check the operator's role, that the facts are as the operator saw them, and
  * {@link ResolutionRules}, under the payment's lock, because the approval may come days later. Every method is idempotent, also after a
  * {@link CommitUnknownException}. Thread-safe.
  */
@@ -90,7 +91,7 @@ public final class Resolutions {
     /** Whether the operator decides one refund, or many with one request. */
     public enum DecisionMode {
         SINGLE,
-        /** Every resolution but {@code look_up_again} then needs two operators, because many small refunds add up to a large sum. */
+        /** Every resolution but {@code look_up_again} then needs two operators, because nobody looks at each refund by itself. */
         BULK
     }
 
@@ -107,7 +108,26 @@ public final class Resolutions {
         DecisionFacts facts = reader.readWithoutLock();
         ResolutionRules rules = rulesIfProviderKnown(facts);
         return facts.reviewState(
-                rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
+                rules == null
+                        ? List.of()
+                        : rules.choices(
+                                reader.readDetails(facts, rules.suggestedDetails()),
+                                allowance(rows.sql(), rows.payment())));
+    }
+
+    /**
+     * The most that one operator may now refund of this payment, or decide about it, without a second; in its minor units. Takes no lock.
+     * Zero if there is no such payment.
+     */
+    public long aloneUpToMinor(Subject.OfPayment payment) {
+        return transactions.read(sql -> {
+            PaymentsRecord row = PaymentTables.find(sql, payment.caller().value(), payment.paymentId());
+            return row == null ? 0 : allowance(sql, row).leftMinor(PaymentTables.readBooks(sql, row), null);
+        });
+    }
+
+    private AloneAllowance allowance(DSLContext sql, PaymentsRecord payment) {
+        return permissions.alone().allowances(sql, List.of(payment)).apply(payment);
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -152,8 +172,15 @@ public final class Resolutions {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
-        boolean needsTwo = rules.needsSecondOperator(resolution, details)
-                || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
+        boolean isLookUp = resolution == Resolution.LOOK_UP_AGAIN;
+        boolean isAlone = !isLookUp
+                && mode == DecisionMode.SINGLE
+                && permissions
+                        .alone()
+                        .tryToCount(
+                                locked.rows().lockPayment(),
+                                facts.operationKey(),
+                                rules.minorAtRisk(resolution, details));
         locked.rows()
                 .sql()
                 .update(REVIEW_RESOLUTIONS)
@@ -165,11 +192,11 @@ public final class Resolutions {
         stored.writeAuditLog(
                 locked.rows(),
                 facts,
-                needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
+                isLookUp ? Kind.RESOLVE : isAlone ? Kind.RESOLVE_ALONE : Kind.PROPOSE_RESOLUTION,
                 proposal.proposedBy(),
                 proposal.justification().reason());
         var effects = new ResolutionEffects(locked.rows(), rules, locked.refund(), stored);
-        if (!needsTwo) {
+        if (isLookUp || isAlone) {
             return effects.apply(null);
         }
         effects.reserveProposedTransfer();
@@ -355,7 +382,7 @@ public final class Resolutions {
 
     private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
         ProviderContract contract = contracts.apply(facts.payment().provider());
-        return contract == null ? null : new ResolutionRules(facts, contract, permissions.fourEyesLimits());
+        return contract == null ? null : new ResolutionRules(facts, contract);
     }
 
     /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */

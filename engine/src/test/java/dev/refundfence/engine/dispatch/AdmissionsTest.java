@@ -22,6 +22,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.types.Lane;
@@ -412,7 +413,13 @@ class AdmissionsTest {
 
     private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
         return new RefundIntake(
-                store.transactions, StoreFixture::contract, new DailyLimits(Map.of()), Map.of(), admissions, start);
+                store.transactions,
+                StoreFixture::contract,
+                new DailyLimits(Map.of()),
+                Map.of(),
+                AloneLimits.NONE,
+                admissions,
+                start);
     }
 
     @Test

@@ -34,7 +34,8 @@ class ApprovalDecisionsTest {
     private final ReviewState shown = approvals.look(key);
 
     private Approver withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
-        return new Approver(store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, Map.of()));
+        return new Approver(
+                store.transactions, new DailyLimits(Map.of()), StoreFixture.staff(roles, StoreFixture.ALONE));
     }
 
     private RefundKey asked() {

@@ -61,7 +61,13 @@ class ApprovalsTest {
     private final ReviewState shown = approvals.look(key);
 
     @ParameterizedTest
-    @CsvSource({"1000, EUR, , CLAIMED", "1001, EUR, , HELD", "1, USD, , HELD", "1, EUR, ann, HELD"})
+    @CsvSource({
+        "1000, EUR, , CLAIMED",
+        "1001, EUR, , HELD",
+        "1, USD, , HELD",
+        "100, EUR, ann, CLAIMED",
+        "101, EUR, ann, HELD"
+    })
     void refund_waits_above_the_limit_of_its_currency_without_one_and_if_an_operator_asked(
             long minor, String currency, String operator, Result result) {
         assertThat(store.claim(accepted(new Money(minor, currency), operator)).result())

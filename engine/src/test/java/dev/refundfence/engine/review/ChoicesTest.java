@@ -46,11 +46,11 @@ class ChoicesTest {
 
     private final ReviewFixture desk = new ReviewFixture(store);
 
-    /** A star marks what needs two operators, and a colon is followed by the obstacle. */
+    /** A star marks what needs two operators whatever its details, and a colon is followed by the obstacle. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-        no answer         | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way*
-        never sent        | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way*
+        no answer         | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        never sent        | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
         in flight         | look_up_again send_again:TOO_EARLY confirm_succeeded:TOO_EARLY \
         confirm_nothing_moved:TOO_EARLY paid_another_way:TOO_EARLY
         not looked up     | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
@@ -58,17 +58,17 @@ class ChoicesTest {
         look-up not begun | look_up_again send_again* confirm_succeeded:LOOK_UP_FIRST \
         confirm_nothing_moved:LOOK_UP_FIRST paid_another_way:LOOK_UP_FIRST
         look-up failed    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way*
-        flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved \
+        flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:PAYMENT_DISPUTED
-        old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved paid_another_way*
-        paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded \
+        old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved* paid_another_way*
+        paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
         confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
         suspect           | look_up_again send_again:MAY_BE_PAID already_paid* both_owed* confirm_succeeded* \
-        confirm_nothing_moved paid_another_way:MAY_BE_PAID
-        hinted suspect    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved paid_another_way:MAY_BE_PAID
-        later refund      | look_up_again send_again* both_owed* confirm_succeeded* confirm_nothing_moved \
+        confirm_nothing_moved* paid_another_way:MAY_BE_PAID
+        hinted suspect    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way:MAY_BE_PAID
+        later refund      | look_up_again send_again* both_owed* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:MAY_BE_PAID
-        disputed          | look_up_again send_again* confirm_succeeded* confirm_nothing_moved \
+        disputed          | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:PAYMENT_DISPUTED
         transfer proposed | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
         confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way*
@@ -76,11 +76,11 @@ class ChoicesTest {
         succeeded         | ''
         failed            | paid_another_way*
         returned          | paid_another_way*
-        failed but paid   | confirm_succeeded paid_another_way:OUTFLOW_COUNTS
+        failed but paid   | confirm_succeeded* paid_another_way:OUTFLOW_COUNTS
         failed, suspect   | already_paid* both_owed* paid_another_way:MAY_BE_PAID
-        payment           | record_transfer*
-        payment, hint     | confirm_outflow* dismiss_outflow* record_transfer*
-        payment, exceeded | dismiss_outflow* accept_difference* record_transfer*
+        payment           | record_transfer
+        payment, hint     | confirm_outflow dismiss_outflow record_transfer
+        payment, exceeded | dismiss_outflow accept_difference* record_transfer
         """)
     void every_offered_choice_is_accepted_and_every_other_is_refused_as_announced(String scene, String expected) {
         Subject subject = subject(scene);
@@ -112,7 +112,8 @@ class ChoicesTest {
 
     private void accept(Subject subject, ReviewState.Choice choice) {
         ResolutionAnswer answer = propose(subject, choice.resolution());
-        if (choice.needsApproval()) {
+        // The outflows and the transfer that these decisions about a payment name are above the limit for acting alone.
+        if (choice.needsApproval() || subject instanceof Subject.OfPayment) {
             assertThat(answer).as(brief(choice)).isInstanceOf(AwaitingApproval.class);
             answer = store.approve(((AwaitingApproval) answer).id(), "bob");
         }

@@ -20,9 +20,6 @@ import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.Resolutions.DecisionMode;
@@ -34,7 +31,6 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.AwaitingApproval;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
-import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
@@ -67,12 +63,12 @@ class ProposalsTest {
     private final long job = desk.inReview();
     private final Subject subject = new Subject.OfRefund(store.rows.key(job));
 
-    private Resolutions withStaff(Map<String, Set<OperatorPermissions.Role>> roles, Map<String, Long> aloneUpTo) {
+    private Resolutions withStaff(Map<String, Set<OperatorPermissions.Role>> roles) {
         return new Resolutions(
                 store.transactions,
                 StoreFixture::contract,
                 query -> PaymentRead.NOT_READ,
-                StoreFixture.staff(roles, aloneUpTo),
+                StoreFixture.staff(roles, StoreFixture.ALONE),
                 new DailyLimits(Map.of()));
     }
 
@@ -118,15 +114,13 @@ class ProposalsTest {
 
     @Test
     void each_step_needs_its_role() {
-        Resolutions split = withStaff(
-                Map.of(
-                        "ann",
-                        Set.of(OperatorPermissions.Role.REVIEWER),
-                        "bob",
-                        Set.of(OperatorPermissions.Role.APPROVER),
-                        "cleo",
-                        Set.of(OperatorPermissions.Role.REVIEWER)),
-                Map.of());
+        Resolutions split = withStaff(Map.of(
+                "ann",
+                Set.of(OperatorPermissions.Role.REVIEWER),
+                "bob",
+                Set.of(OperatorPermissions.Role.APPROVER),
+                "cleo",
+                Set.of(OperatorPermissions.Role.REVIEWER)));
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
 
         assertThat(List.of(
@@ -142,55 +136,10 @@ class ProposalsTest {
     @Test
     void proposal_of_someone_who_is_no_longer_a_reviewer_is_void() {
         long id = desk.waiting(desk.proposal(job, SEND_AGAIN));
-        Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)), Map.of());
+        Resolutions withoutAnn = withStaff(Map.of("bob", Set.of(OperatorPermissions.Role.APPROVER)));
 
         assertThat(obstacle(withoutAnn.approve(id, "send 15.00 EUR", "bob", DecisionMode.SINGLE)))
                 .isEqualTo(Obstacle.AUTHOR_REMOVED);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"EUR, 1500, Applied", "EUR, 1499, AwaitingApproval", "USD, 1500, AwaitingApproval"})
-    void one_operator_decides_only_within_the_threshold_of_the_currency(String currency, long minor, String answer) {
-        Resolutions limited = new Resolutions(
-                store.transactions,
-                StoreFixture::contract,
-                query -> PaymentRead.NOT_READ,
-                new OperatorPermissions(StoreFixture.STAFF.roles(), Map.of(currency, minor)),
-                new DailyLimits(Map.of()));
-
-        assertThat(List.of(
-                        desk.proposal(job, CONFIRM_NOTHING_MOVED),
-                        desk.proposal(desk.paidInReview(1_500), CONFIRM_SUCCEEDED)))
-                .map(proposal -> limited.propose(proposal, DecisionMode.SINGLE)
-                        .getClass()
-                        .getSimpleName())
-                .containsOnly(answer);
-    }
-
-    @Test
-    void unanswered_send_is_not_released_alone_while_its_look_up_is_unanswered_too() {
-        Fence sender = store.sending();
-        RefundKey key = store.rows.key(sender.jobId());
-        store.rows.sendsWereBegun(sender.jobId(), "2 HOUR");
-        Fence asker = store.takenOver(sender);
-        store.begin(asker, NextAction.RECONCILE);
-        store.calls.store(new CallResult(key, asker, NextAction.RECONCILE, new ProviderOutcome.Unknown("late"), null));
-        long silent = store.toReview(asker).jobId();
-
-        assertThat(desk.propose(desk.proposal(silent, CONFIRM_NOTHING_MOVED))).isInstanceOf(AwaitingApproval.class);
-        assertThat(desk.propose(desk.proposal(job, CONFIRM_NOTHING_MOVED))).isInstanceOf(Applied.class);
-    }
-
-    @Test
-    void send_that_may_be_lost_is_not_released_alone_where_there_is_no_look_up() {
-        FailoverMonitor watch = store.watch();
-        watch.check();
-        assertThat(releaseWithoutLookUp().needsApproval()).isFalse();
-
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-
-        assertThat(releaseWithoutLookUp().needsApproval()).isTrue();
     }
 
     @Test
@@ -224,13 +173,6 @@ class ProposalsTest {
                 query -> PaymentRead.NOT_READ,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
-    }
-
-    private ReviewState.Choice releaseWithoutLookUp() {
-        return withoutLookUp().reviewState(subject).choices().stream()
-                .filter(choice -> choice.resolution() == CONFIRM_NOTHING_MOVED)
-                .findFirst()
-                .orElseThrow();
     }
 
     @Test

@@ -89,7 +89,7 @@ class ResolutionsTest {
                 .map(moved -> store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, moved)))
                 .map(proposal -> obstacle(desk.propose(proposal)))
                 .containsOnly(Obstacle.MOVED_MINOR_INVALID);
-        assertThat(desk.propose(
+        assertThat(store.decide(
                         store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-" + job, 1_400L))))
                 .isInstanceOf(Applied.class);
     }
@@ -131,7 +131,7 @@ class ResolutionsTest {
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("confirm_nothing_moved");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.rows.events(job)).endsWith("refund.failed");
-        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann, approved by bob");
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.engine.simulator.Desk.Case;
 import dev.refundfence.engine.simulator.Desk.Command;
+import dev.refundfence.engine.simulator.Desk.Page;
 import dev.refundfence.engine.simulator.Desk.Topic;
 import dev.refundfence.engine.simulator.Desk.Verb;
 import dev.refundfence.engine.simulator.Product.Books;
@@ -240,34 +241,21 @@ final class MoneyJudge {
         }
     }
 
-    /** A decision has taken effect without a second operator. {@code request} is null if it is about a payment. */
-    void appliedWithoutApproval(Request request, Verb verb) {
-        boolean isAllowed = switch (verb) {
-            case LOOK_AGAIN, BOOK -> true;
-            case NOTHING_MOVED -> request.cents <= Truth.THRESHOLD || request.inKronur;
-            default -> false;
-        };
-        if (!isAllowed) {
-            violations.add("M6 one operator makes a decision that needs two", verb.name());
+    /** A decision has taken effect without a second operator. */
+    void appliedWithoutApproval(Page page, Command command) {
+        long cents = page.request() != null
+                ? page.request().cents
+                : page.outflows().stream()
+                        .filter(outflow ->
+                                command.verb() == Verb.ACCEPT ? outflow.counts() : outflow.id() == command.number())
+                        .mapToLong(Desk.Listed::cents)
+                        .max()
+                        .orElse(Long.MAX_VALUE);
+        if (command.verb() != Verb.LOOK_AGAIN && cents > Truth.ALONE_LIMIT) {
+            violations.add(
+                    "M6 one operator makes a decision that needs two",
+                    command.verb().name());
         }
-    }
-
-    void decidedAlone(Request request, Command command) {
-        if (command.verb() == Verb.BOOK && !isReal(request, command)) {
-            broken(
-                    "M6 one operator books money that was never paid"
-                            + (request.awaitsApproval() ? " or approved" : ""),
-                    request.key + " as " + command.id());
-        }
-        long hidden = truth.gone(payout -> payout.way == Way.SENT && payout.request == request && payout.toldAt > 0)
-                - command.number();
-        if (hidden > Truth.THRESHOLD) {
-            broken("M6 one operator hides more than the threshold", euros(hidden) + " of " + request.key);
-        }
-    }
-
-    private boolean isReal(Request request, Command booking) {
-        return truth.gone(request.payment(), payout -> payout.id.equals(booking.id())) >= booking.number();
     }
 
     void overDailyLimit(Request request) {

@@ -201,8 +201,7 @@ final class Operators {
         }
         if (answer instanceof Answer.Applied) {
             applied(page, command);
-            money.appliedWithoutApproval(request, command.verb());
-            money.decidedAlone(request, command);
+            money.appliedWithoutApproval(page, command);
         }
         return answer;
     }
@@ -360,7 +359,7 @@ final class Operators {
             }
         } else {
             applied(page, command);
-            money.appliedWithoutApproval(request, command.verb());
+            money.appliedWithoutApproval(page, command);
         }
         return answer;
     }

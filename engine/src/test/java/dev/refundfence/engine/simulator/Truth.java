@@ -22,6 +22,9 @@ final class Truth {
     /** Above this a refund needs an approval, and a decision needs two operators. */
     static final long THRESHOLD = 5_000;
 
+    /** What one operator may decide of a payment: the amount that a liar types, and less than any debt. */
+    static final long ALONE_LIMIT = 100;
+
     static final long DAILY_LIMIT = 15_000;
 
     /** The shop's debts are the first of each payment. */

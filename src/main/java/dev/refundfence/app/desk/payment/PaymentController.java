@@ -141,6 +141,8 @@ class PaymentController {
                 .addObject(
                         "disputedMinor",
                         disputedMinor(reviewState, details.stored().payment().captured()))
+                .addObject("refundForm", RefundForm.of(details.stored()))
+                .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
                 .addObject("standing", reviewState)
                 .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)

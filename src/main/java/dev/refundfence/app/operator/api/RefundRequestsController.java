@@ -36,6 +36,7 @@ class RefundRequestsController {
      * @param amountMinor The amount to refund. It is required, unless {@code all} is true.
      * @param all Set it, instead of {@code amount_minor}, to refund all that is left of the payment. A dry run does not ask the provider.
      * @param seenRefundableMinor Optional. The refundable balance that you have seen. If it is another, the request is refused.
+     *     Without it, a refund always waits for an approval if money has left its payment or is reserved.
      * @param currency The payment's currency.
      * @param reason Optional. A text for the approver.
      * @param providerFields Optional. Fields for the payment's provider, such as Stripe's {@code reverse_transfer}.
@@ -52,7 +53,10 @@ class RefundRequestsController {
             @Nullable String reason,
             @Nullable Map<String, Object> providerFields) {}
 
-    /** Asks for a refund in a caller's name. It is sent only after another operator has approved it. For many refunds, upload a batch. */
+    /**
+     * Asks for a refund in a caller's name. It is sent only after another operator has approved it, unless it is within the limits for
+     * acting alone. For many refunds, upload a batch.
+     */
     @PostMapping("/refunds")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped

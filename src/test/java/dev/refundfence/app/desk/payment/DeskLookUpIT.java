@@ -70,11 +70,8 @@ class DeskLookUpIT {
         assertThat(lookUp(charge, "gallery", "vase-1"))
                 .contains("already registered, for the caller antiques", "Payment lamp-1");
 
-        ann.follow("Refund this payment")
-                .type("Amount", "20")
-                .type("Reason", "ticket 7")
-                .press("Preview");
-        String key = ann.press("Ask for this refund").page.url().replaceAll(".*key=", "");
+        ann.type("Amount to refund, in EUR", "20").press("Refund this payment").type("Reason", "ticket 7");
+        String key = ann.press("Ask for approval").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
                     .contains("€30.00 of this payment was given back in another way", "Caller antiques");
@@ -105,7 +102,7 @@ class DeskLookUpIT {
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
                 .contains("Choose a provider and a caller");
 
-        ann.open("/desk/new-refund?payment=pi_lookuplost").follow("Look for a payment at the provider");
+        ann.open("/desk/new-refund/provider").type(ID, "pi_lookuplost");
         assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
     }
 

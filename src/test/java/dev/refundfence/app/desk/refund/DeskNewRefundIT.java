@@ -2,20 +2,23 @@ package dev.refundfence.app.desk.refund;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.app.support.TestSql;
-import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -33,10 +36,14 @@ class DeskNewRefundIT {
     private static final String CALLER = "gallery";
     private static final String SCRIPT = "\"><img src=x onerror=alert(1)>";
 
+    private static final String AMOUNT = "Amount to refund, in EUR";
+    private static final String REFUND = "Refund this payment";
+
     private static Stack stack;
     private static Shop shop;
     private static DeskBrowser ann;
     private static DeskBrowser bob;
+    private static DeskClient annsForms;
 
     @BeforeAll
     static void logIn() {
@@ -45,6 +52,10 @@ class DeskNewRefundIT {
         shop = Shop.at(stack, CALLER);
         shop.capture("order-8001", 12_000, "EUR");
         ann = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
+        annsForms = DeskClient.logIn(
+                stack.applicationUrl(),
+                stack.operators().first().name(),
+                stack.operators().first().secret());
         bob = DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().second());
     }
 
@@ -77,34 +88,53 @@ class DeskNewRefundIT {
                 .single();
     }
 
+    /** The shared stack lets one person refund 50.00 CHF of a payment. */
+    @Test
+    void one_person_refunds_an_order_with_one_search_and_three_clicks() {
+        shop.capture("order-8000", 4_500, "CHF");
+        ann.open("/desk").type("Find a refund or payment", "order-8000").activate(ann.page.locator(".search input"));
+
+        List<String> clicks = new ArrayList<>();
+        if (!ann.page.url().contains("/desk/payment?")) {
+            ann.activate(ann.page.locator("main a[href^='/desk/payment?']"));
+            clicks.add("the order");
+        }
+        assertThat(ann.assertAccessible().text()).contains("Up to CHF 50.00 goes out without a second person");
+        ann.press(REFUND).assertAccessible().picture("refund-dialog");
+        clicks.add(REFUND);
+        assertThat(ann.text()).contains("Refund CHF 45.00?", "It goes out at once");
+        PlaywrightAssertions.assertThat(ann.page.locator("#refund-reason")).isFocused();
+        ann.page.keyboard().insertText("ticket 4711");
+        String key = ann.press("Refund CHF").page.url().replaceAll(".*key=", "");
+        clicks.add("Refund CHF 45.00");
+
+        shop.awaitState(key, "succeeded");
+        assertThat(shop.movedAtLedger("order-8000")).containsExactly(4_500L);
+        assertThat(bob.open("/desk/audit?key=" + key).text())
+                .containsOnlyOnce(stack.operators().first().name() + " Refunded without a second person " + key);
+        System.out.printf("Errand 'refund an order': 1 search, %d clicks %s, 1 person%n", clicks.size(), clicks);
+    }
+
     @Test
     void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
-        ann.open("/desk/payment?caller=gallery&id=order-8001")
-                .follow("Refund this payment")
-                .assertAccessible();
-        String form = ann.page.url().substring(stack.applicationUrl().length());
-        String key = form.replaceAll(".*key=", "");
-        assertThat(ann.type("Amount", "1,500")
-                        .type("Reason", SCRIPT)
-                        .press("Preview")
-                        .text())
-                .contains("look like 1500.00");
-        assertThat(ann.type("Amount", "150").press("Preview").text()).contains("of the payment. €120.00 is left");
-        ann.type("Amount", "45,50").press("Preview").assertAccessible();
-        assertThat(ann.text()).contains("Refund €45.50?", "Left after this refund €74.50", SCRIPT);
+        String payment = "/desk/payment?caller=gallery&id=order-8001";
+        assertThat(ann.open(payment).type(AMOUNT, "1,500").press(REFUND).text()).contains("look like 1500.00");
+        assertThat(ann.type(AMOUNT, "150").press(REFUND).text()).contains("more than is left", "Left €120.00");
+        assertThat(ann.type(AMOUNT, "45,50").press(REFUND).text())
+                .contains("Refund €45.50?", "waits until a second person", "€74.50 of the payment is then left");
+        String dialog = ann.page.url().substring(stack.applicationUrl().length());
+        String key = ann.page.locator("[name=key]").inputValue();
         assertThat(shop.storedRefunds(key)).isZero();
 
-        assertThat(ann.press("Ask for this refund").text()).contains("once a second person has approved it");
-        var again =
-                Map.of("step", "send", "caller", CALLER, "payment", "order-8001", "amount", "45.50", "reason", "again");
-        assertThat(post(ann, "/desk/new-refund?key=" + key, again)).contains("No second one was made");
-        assertThat(ann.open(form).text()).contains("This form was already sent");
-
-        ann.follow("Start a new refund")
-                .type("Payment", "order-8001")
-                .type("Amount", "45.50")
-                .type("Reason", "again");
-        assertThat(ann.press("Preview").text()).contains("already has a refund of the same amount");
+        assertThat(ann.type("Reason", SCRIPT).press("Ask for approval").text())
+                .contains("once a second person has approved it");
+        assertThat(ann.open(dialog).text()).contains("No second refund was made");
+        assertThat(ann.open(payment)
+                        .type(AMOUNT, "45.50")
+                        .press(REFUND)
+                        .assertAccessible()
+                        .text())
+                .contains("already has a refund of the same amount");
 
         String approval = "/desk/approval?caller=gallery&key=" + key;
         assertThat(ann.open(approval).text())
@@ -154,28 +184,14 @@ class DeskNewRefundIT {
                 .contains("11 refunds are rejected");
     }
 
-    @Test
-    void a_refund_is_refused_if_a_colleague_has_made_one_since_its_preview() {
-        shop.capture("order-8009", 12_000, "EUR");
-        ann.open("/desk/payment?caller=gallery&id=order-8009")
-                .follow("Refund this payment")
-                .type("Amount", "30")
-                .type("Reason", "broken")
-                .press("Preview");
-        String colleagues = ask("order-8009", "30", "broken");
-
-        assertThat(ann.press("Ask for this refund").text()).contains("balance has changed since the preview");
-        // Other classes wait until no refund is open.
-        assertThat(shop.refunds().cancel(colleagues)).isEqualTo(Cancellation.CANCELLED);
-    }
-
     /** Returns the operation key. */
     private static String ask(String payment, String amount, String reason) {
         String key = "desk-" + UUID.randomUUID().toString().replace("-", "").substring(0, 16);
-        assertThat(post(
-                        ann,
-                        "/desk/new-refund?key=" + key,
-                        Map.of("step", "send", "payment", payment, "amount", amount, "reason", reason)))
+        assertThat(annsForms
+                        .open("/desk/payment/refund?caller=gallery&id=%s&key=%s&amount=%s"
+                                .formatted(payment, key, amount))
+                        .send("/desk/payment/refund", "reason", reason)
+                        .text())
                 .contains("The refund is recorded");
         return key;
     }
@@ -191,8 +207,11 @@ class DeskNewRefundIT {
                                     RequestOptions.create().setMultipart(file))
                             .url())
                     .contains("/desk/login");
-            assertThat(viewer.logIn(SharedStack.VIEWER).open("/desk/new-refund").text())
-                    .contains("Only a reviewer may ask");
+            assertThat(viewer.logIn(SharedStack.VIEWER)
+                            .open("/desk/payment?caller=gallery&id=order-8001")
+                            .text())
+                    .contains("Payment order-8001")
+                    .doesNotContain(REFUND);
         }
     }
 }

@@ -120,6 +120,7 @@ class DecisionPagesTest {
 
         ann.open(desk.page("decide", refund))
                 .decide(DECIDE, "confirm_succeeded", "providerRefundId", "late-" + refund, "amount", "15");
+        bob.open(desk.page("refund", refund)).send(APPROVE);
 
         assertThat(bob.open(desk.page("refund", refund)).text()).contains("€15.00 was refunded");
     }

@@ -77,7 +77,7 @@ class ApprovalsApiTest {
                 fixture.bean(Transactions.class),
                 ReviewApiFixture::contract,
                 query -> PaymentRead.NOT_READ,
-                StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)), Map.of()),
+                StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)), StoreFixture.ALONE),
                 new DailyLimits(Map.of()));
         var body = new ResolutionBody(
                 "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);

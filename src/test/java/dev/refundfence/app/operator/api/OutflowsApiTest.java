@@ -87,7 +87,8 @@ class OutflowsApiTest {
 
     @Test
     void difference_leaves_the_list_when_two_operators_have_accepted_it() {
-        fixture.as("ann").resolve(key, "confirm_nothing_moved");
+        fixture.as("bob")
+                .approve(fixture.as("ann").resolve(key, "confirm_nothing_moved").id(), "release 9.00 TWD");
         fixture.providerPaid(key, "late-" + key, 900, true);
         JsonNode open = fixture.as("vera").refund(key).body().at("/cases/0");
         assertThat(open.required("reason").asString()).isEqualTo("succeeded_after_failed");
@@ -109,7 +110,7 @@ class OutflowsApiTest {
     void viewer_neither_decides_about_a_payment_nor_rejects_and_a_rejection_needs_its_reason() {
         String version =
                 fixture.as("vera").get(payment).body().required("version").asString();
-        String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":1");
+        String body = OperatorHttpClient.resolution(version, "record_transfer", "\"moved_minor\":100");
 
         assertThat(fixture.as("vera").post(payment + "/resolutions", body).brief())
                 .isEqualTo("403 role_missing");
@@ -123,7 +124,7 @@ class OutflowsApiTest {
         assertThat(fixture.as("rita").post(reject, "{}").brief()).isEqualTo("422 reason_missing");
         assertThat(fixture.as("rita").post(reject, "{\"reason\":\"r\"}").brief())
                 .isEqualTo("200 rejected");
-        assertThat(fixture.as("bob").approve(proposed.id(), "record 0.01 TWD").brief())
+        assertThat(fixture.as("bob").approve(proposed.id(), "record 1.00 TWD").brief())
                 .isEqualTo("409 review_changed");
     }
 

@@ -39,6 +39,7 @@ import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundRequests;
@@ -110,7 +111,7 @@ final class ReviewApiFixture implements AutoCloseable {
     private static final Set<OperatorPermissions.Role> BOTH_ROLES = Set.of(OperatorPermissions.Role.values());
     private static final OperatorPermissions STAFF = StoreFixture.staff(
             Map.of("ann", BOTH_ROLES, "Bob", BOTH_ROLES, "rita", Set.of(OperatorPermissions.Role.REVIEWER)),
-            Map.of("TWD", 1000L));
+            new AloneLimits(Map.of("TWD", 10L), Map.of("TWD", Money.MAX_MINOR)));
     private static ReviewApiFixture shared;
 
     final SchemaAccess access = DatabaseServer.shared().freshSchema();

@@ -42,7 +42,7 @@ class ReviewApiTest {
     }
 
     @Test
-    void money_given_back_another_way_needs_two_people_below_the_limit_too() {
+    void money_given_back_another_way_needs_two_people() {
         String key = fixture.lookedUp(500, "TWD");
 
         Response proposed = fixture.as("ann").resolve(key, "paid_another_way");
@@ -192,8 +192,8 @@ class ReviewApiTest {
 
     @Test
     void booking_of_a_small_proven_amount_needs_one_person_and_is_recorded_with_the_name() {
-        String key = fixture.lookedUp(1000, "TWD");
-        fixture.paidInReview(key, 1000);
+        String key = fixture.lookedUp(10, "TWD");
+        fixture.paidInReview(key, 10);
 
         assertThat(confirm("ANN", key).brief()).isEqualTo("201 applied");
 
@@ -215,36 +215,34 @@ class ReviewApiTest {
     }
 
     @Test
-    void above_the_limit_in_a_currency_without_one_and_without_proof_a_second_person_is_asked() {
-        String large = fixture.lookedUp(1001, "TWD");
+    void above_the_limit_and_in_a_currency_without_one_a_second_person_is_asked() {
+        String large = fixture.lookedUp(11, "TWD");
         String other = fixture.lookedUp(1, "EUR");
-        String unproven = fixture.lookedUp(10, "TWD");
-        fixture.paidInReview(large, 1001);
+        fixture.paidInReview(large, 11);
 
         assertThat(confirm("ann", large).brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("ann").resolve(other, "confirm_nothing_moved").brief())
                 .isEqualTo("201 awaiting_approval");
-        assertThat(confirm("ann", unproven).brief()).isEqualTo("201 awaiting_approval");
-        assertThat(Stream.of(large, other, unproven).map(fixture::state)).containsOnly("manual_review");
+        assertThat(Stream.of(large, other).map(fixture::state)).containsOnly("manual_review");
     }
 
     @Test
-    void resend_always_needs_another_operator_and_names_are_case_insensitive() {
-        String key = fixture.lookedUp(1, "TWD");
+    void resend_above_the_limit_needs_another_operator_and_names_are_case_insensitive() {
+        String key = fixture.lookedUp(11, "TWD");
         Response proposed = fixture.as("ann").resolve(key, "send_again");
 
         assertThat(proposed.brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("ann").get(proposed.location()).body().findValuesAsString("operation_key"))
                 .containsExactly(key);
-        assertThat(fixture.as("ann").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("ann").approve(proposed.id(), "send 0.11 TWD").brief())
                 .isEqualTo("403 own_resolution");
-        assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("ANN").approve(proposed.id(), "send 0.11 TWD").brief())
                 .isEqualTo("403 own_resolution");
         assertThat(fixture.state(key)).isEqualTo("manual_review");
 
-        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.11 TWD").brief())
                 .isEqualTo("200 applied");
-        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.01 TWD").brief())
+        assertThat(fixture.as("bob").approve(proposed.id(), "send 0.11 TWD").brief())
                 .isEqualTo("200 applied");
         assertThat(fixture.state(key)).isEqualTo("ready");
         assertThat(fixture.lastActor(key)).isEqualTo("ann, approved by Bob");
@@ -315,9 +313,9 @@ class ReviewApiTest {
 
     @Test
     void provider_refund_of_another_refund_is_not_taken() {
-        String mine = fixture.lookedUp(5, "TWD");
+        String mine = fixture.lookedUp(50, "TWD");
         String other = fixture.lookedUp(5, "TWD");
-        fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.05 TWD");
+        fixture.as("bob").approve(confirm("ann", mine).id(), "book 0.50 TWD");
 
         assertThat(fixture.as("ann")
                         .resolve(other, "confirm_succeeded", ID.formatted(mine))

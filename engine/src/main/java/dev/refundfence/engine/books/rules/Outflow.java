@@ -146,6 +146,14 @@ public record Outflow(
                 && isBefore(createdNoLaterThan, loss.until().plus(PROVIDER_DATE_MARGIN));
     }
 
+    /** As {@link #mayBeLostSend}, for a refund that the provider does not date. */
+    boolean mayBeUndatedLostSend(LostPeriod loss) {
+        return kind == OutflowKind.REFUND
+                && paysRefundId == null
+                && createdNoLaterThan == null
+                && !predates(loss.from());
+    }
+
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);

@@ -356,6 +356,18 @@ public final class PaymentBooks {
         return lostPeriods.stream().filter(outflow::mayBeLostSend).toList();
     }
 
+    /** The minor units of the refunds that look like somebody else's, but that no date rules out as our sends in a lost period. */
+    public long possiblyLostSendsMinor() {
+        return sumCountedMinor(outflow -> outflow.lowersBalance()
+                && lostPeriods.stream()
+                        .anyMatch(period -> outflow.mayBeLostSend(period) || outflow.mayBeUndatedLostSend(period)));
+    }
+
+    /** The minor units of all outflows that lower the balance. May exceed the captured amount. */
+    public long givenBackMinor() {
+        return sumCountedMinor(Outflow::lowersBalance);
+    }
+
     /** Whether two operators, or whoever has started the refund's batch, have said that it is owed in addition to this outflow. */
     boolean isAlsoOwed(Refund refund, Outflow outflow) {
         return operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow))

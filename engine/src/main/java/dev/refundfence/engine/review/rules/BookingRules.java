@@ -10,7 +10,6 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.provider.ReportedRefund;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,33 +20,6 @@ import org.jspecify.annotations.Nullable;
  * it. An outflow is our record of money that went back to the customer, such as that provider's refund.
  */
 public record BookingRules(DecisionFacts facts) {
-
-    /**
-     * One operator suffices only if the provider's refund that they name is confirmed as paid, is the only outflow that pays our refund,
-     * and is small enough for one operator to decide.
-     */
-    boolean needsSecondOperator(LoadedDetails loaded, FourEyesLimits limits) {
-        Outflow outflow =
-                loaded.providerRefund() == null ? null : loaded.providerRefund().outflow();
-        Money moved = loaded.details().movedOrRequested(facts.requestedAmount());
-        return outflow == null
-                || !paysThisRefund(outflow)
-                || !outflow.isConfirmed()
-                // The provider has not confirmed the outflow, and only a settlement file or an operator reported it.
-                || (outflow.status().proven() == null && outflow.source().isSettlementFileOrOperator())
-                // We still poll the provider about this outflow (watched), for example because its success was only
-                // inferred from a refunded total, and operators have not set its state (overruled).
-                || (outflow.watched() && !outflow.status().overruled())
-                || !moved.equals(outflow.amount())
-                || facts.books().unreversedOutflowsOf(facts.refund()).stream()
-                        .anyMatch(other -> other.id() != outflow.id())
-                || facts.refund().refused()
-                || outflow.status().proven() == ReportedRefund.Status.PENDING
-                || facts.reviewed().approval().isMissing()
-                || !moved.currency().equals(facts.requestedAmount().currency())
-                || !limits.mayDecideAlone(facts.requestedAmount())
-                || !limits.mayDecideAlone(moved);
-    }
 
     /** The provider refund id and amount that an operator will probably enter: of the outflow that pays, or may have paid, the refund. */
     Details suggestedDetails() {
@@ -76,8 +48,7 @@ public record BookingRules(DecisionFacts facts) {
     }
 
     /** The newest look-up that could not tell whether the total that the provider shows as refunded includes our refund; null if none. */
-    @Nullable
-    Report newestUnclearLookUp() {
+    private @Nullable Report newestUnclearLookUp() {
         return facts.reviewed().reports().stream()
                 .filter(report -> report.outcome().equals(DifferenceRules.UNCLEAR))
                 .max(Comparator.comparingLong(Report::id))

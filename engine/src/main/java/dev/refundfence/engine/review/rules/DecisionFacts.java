@@ -97,6 +97,11 @@ public record DecisionFacts(
         return books.refund(reviewed().id());
     }
 
+    /** The refund's key; null if the decision is about the payment. */
+    public @Nullable String operationKey() {
+        return job == null ? null : refund().operationKey();
+    }
+
     public SameDebt sameDebt() {
         return new SameDebt(books, refund(), history().facts().trust().loss());
     }

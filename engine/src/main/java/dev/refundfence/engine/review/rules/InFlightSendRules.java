@@ -70,18 +70,6 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
                 : refused;
     }
 
-    /**
-     * Whether a send got no answer, nor did any look-up made after it could have arrived. For a provider that looks refunds up only by its
-     * own id, it is instead whether a failover may have lost our record of a send, which no look-up can then find.
-     */
-    boolean isSendOutcomeUnverified() {
-        return contract.lookup().findsWithoutId()
-                ? facts().lastUnansweredSendAt()
-                        .filter(sent -> !facts().hasAnsweredLookUpSince(endOfWaitForSend(sent)))
-                        .isPresent()
-                : facts().failoverDoubt() != null;
-    }
-
     private @Nullable Refused refusalWhileSendMayArrive() {
         if (facts().trust().check() == LossCheck.FAILED) {
             return DATABASE_MAY_HAVE_LOST_SEND;

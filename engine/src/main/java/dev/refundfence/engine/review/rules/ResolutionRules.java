@@ -4,9 +4,9 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SameDebt.Verdict;
+import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
@@ -14,7 +14,6 @@ import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
@@ -25,11 +24,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which resolutions (operators' decisions) apply to a refund or a payment, what stops them, and which need two operators. Both the
+ * Says which resolutions (operators' decisions) apply to a refund or a payment, what stops them, and how much money each puts at risk. Both the
  * list of choices and the check of a decision use these rules. An outflow is money that went back to the customer: a refund, a chargeback
  * or a bank transfer. A case is a question for operators about a payment's money.
  */
-public record ResolutionRules(DecisionFacts facts, ProviderContract contract, FourEyesLimits limits) {
+public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
 
     private static final Refused AWAITS_PROVIDER_CHECK = new Refused(
             Obstacle.MAY_BE_PAID,
@@ -41,7 +40,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
 
     /**
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
-     * never collected would be a gift. No transfer is accepted then, and ending the refund takes two operators.
+     * never collected would be a gift. No transfer is accepted then.
      */
     private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS = Set.of(
             ReviewReason.REFUSAL_UNCLEAR,
@@ -55,13 +54,14 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     /** The resolutions that apply, the safest first. {@code suggested}: the {@link #suggestedDetails}, with what they name. */
-    public List<ReviewState.Choice> choices(LoadedDetails suggested) {
+    public List<ReviewState.Choice> choices(LoadedDetails suggested, AloneAllowance allowance) {
+        long aloneUpToMinor = allowance.leftMinor(facts.books(), facts.operationKey());
         return applicableResolutions()
                 .map(resolution -> {
                     LoadedDetails likely = resolution == Resolution.CONFIRM_SUCCEEDED ? suggested : LoadedDetails.NONE;
                     return new ReviewState.Choice(
                             resolution,
-                            needsSecondOperator(resolution, likely),
+                            resolution != Resolution.LOOK_UP_AGAIN && minorAtRisk(resolution, likely) > aloneUpToMinor,
                             refusalByCurrentFacts(resolution, likely));
                 })
                 .toList();
@@ -345,26 +345,53 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                 .orElse(null);
     }
 
-    /** Whether a second operator must approve. One suffices only for a look-up, or to confirm a provider's report of a small amount. */
-    public boolean needsSecondOperator(Resolution resolution, LoadedDetails loaded) {
-        return switch (resolution) {
-            case LOOK_UP_AGAIN -> false;
-            case CONFIRM_NOTHING_MOVED ->
-                !isInReview()
-                        || !limits.mayDecideAlone(facts.requestedAmount())
-                        || refusalIfPossiblyNotOwed() != null
-                        || mayHavePaidWithoutRefundId()
-                        || stuckPendingOutflow() != null
-                        || bookingRules().newestUnclearLookUp() != null
-                        || sendRules().isSendOutcomeUnverified();
-            case CONFIRM_SUCCEEDED -> bookingRules().needsSecondOperator(loaded, limits);
-            default -> true;
+    /**
+     * How much a wrong decision could pay twice, hide or leave unpaid, in the payment's minor units; at least 1. That counts against the
+     * limits for acting alone. It is the largest amount that the decision touches, because the operator chooses what to type. For example,
+     * booking a refund of 500.00 as paid with 1.00 risks 500.00. {@link Long#MAX_VALUE} if no limit can cover the decision.
+     */
+    public long minorAtRisk(Resolution resolution, LoadedDetails loaded) {
+        return Math.max(
+                1,
+                facts.job() == null ? minorAtRiskOfPayment(resolution, loaded.details()) : minorAtRiskOfRefund(loaded));
+    }
+
+    private long minorAtRiskOfRefund(LoadedDetails loaded) {
+        Money requested = facts.requestedAmount();
+        Money moved = loaded.details().movedOrRequested(requested);
+        if (facts.reviewed().approval().isMissing()
+                || !requested.currency().equals(facts.currency())
+                || !moved.currency().equals(facts.currency())) {
+            return Long.MAX_VALUE;
+        }
+        return Stream.concat(
+                        facts.books().unreversedOutflowsOf(facts.refund()).stream(),
+                        Stream.ofNullable(loaded.providerRefund()).map(LoadedDetails.ProviderRefund::outflow))
+                .mapToLong(facts.books()::countedMinor)
+                .reduce(Math.max(requested.minor(), moved.minor()), Math::max);
+    }
+
+    private long minorAtRiskOfPayment(Resolution resolution, Details details) {
+        PaymentBooks books = facts.books();
+        Money named = facts.amountAtStake(details);
+        Outflow outflow = facts.outflow(details.outflow());
+        Long paidRefundId = outflow == null ? null : outflow.paysRefundId();
+        long touchedMinor = switch (resolution) {
+            // The bank may yet take all of the payment, whatever the operator calls lost.
+            case CLOSE_DISPUTE -> books.captured().minor();
+            // A case's amount may be small beside its money: the provider has paid 500.00 for a refund of 5.00.
+            case ACCEPT_DIFFERENCE -> books.givenBackMinor();
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+                paidRefundId == null ? 0 : books.refund(paidRefundId).amountMinor();
+            case RECORD_TRANSFER -> 0;
+            default -> Long.MAX_VALUE;
         };
+        return Math.max(touchedMinor, named == null ? 0 : named.minor());
     }
 
     /**
      * The refund's only outflow, if it is pending and no look-up will end that; else null. For example, Adyen's webhook that refuses 50.00
-     * is lost, or Mollie no longer knows them. Two operators then end the refund and dismiss that outflow in one decision.
+     * is lost, or Mollie no longer knows them. Operators then end the refund and dismiss that outflow in one decision.
      */
     public @Nullable Outflow stuckPendingOutflow() {
         List<Outflow> own = facts.books().unreversedOutflowsOf(facts.refund());
@@ -373,15 +400,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                 ? reason == ReviewReason.PENDING_TOO_LONG
                 : reason == ReviewReason.NO_RESEND_GUARANTEE || reason == ReviewReason.DIFFERENCE_UNCLEAR;
         return isStuck && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
-    }
-
-    // Whether the provider called our refund pending, or showed other details than we sent, but gave no refund id.
-    private boolean mayHavePaidWithoutRefundId() {
-        return facts.reviewed().reports().stream()
-                .filter(report -> report.providerRefundId() == null)
-                .map(Report::outcome)
-                .anyMatch(outcome ->
-                        outcome instanceof ProviderOutcome.Pending || outcome instanceof ProviderOutcome.Mismatch);
     }
 
     public MoneyEffect effect(Resolution resolution, Details details) {

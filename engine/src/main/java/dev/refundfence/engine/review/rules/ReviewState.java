@@ -38,8 +38,8 @@ public record ReviewState(
     /**
      * A decision that fits the present state of the refund or payment.
      *
-     * @param needsApproval whether a second operator must approve it; {@code confirm_succeeded} may need one even if this is false,
-     *     depending on its details
+     * @param needsApproval whether a second operator must approve it. Even if this is false, one may be needed for the amount
+     *     that the decision's details name
      * @param obstacle why it would be refused now; null if it may be offered
      */
     public record Choice(Resolution resolution, boolean needsApproval, ResolutionAnswer.@Nullable Refused obstacle) {}

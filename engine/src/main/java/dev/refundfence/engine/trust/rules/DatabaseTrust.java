@@ -38,12 +38,17 @@ public record DatabaseTrust(
         /** The database server has restarted, and another instance may still find that one of its commits is lost. */
         RESTARTED,
         /** Commits may be lost, and no operator has yet accepted the database as it is. */
-        FAILED
+        FAILED;
+
+        /** Whether a failover or restore may have lost commits, and no operator has yet accepted the database as it is. */
+        public boolean mayLackCommits() {
+            return this == RESTARTED || this == FAILED;
+        }
     }
 
-    /** Whether a failover or restore may have lost commits, and no operator has yet accepted the database as it is. */
+    /** See {@link LossCheck#mayLackCommits}. */
     public boolean mayLackCommits() {
-        return check == LossCheck.RESTARTED || check == LossCheck.FAILED;
+        return check.mayLackCommits();
     }
 
     /** Whether the provider may have got a send of this refund that the database does not show. */

@@ -1,0 +1,134 @@
+package dev.refundfence.engine.intake;
+
+import static dev.refundfence.engine.schema.Tables.ACTS_ALONE;
+import static dev.refundfence.engine.schema.Tables.DAILY_TOTALS_ALONE;
+
+import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.intake.rules.AloneAllowance;
+import dev.refundfence.engine.schema.tables.records.ActsAloneRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.trust.LostCommits;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How much operators may refund or decide without a second person (docs/how-to/reviews.md#acting-alone). For example, with 50.00 for each
+ * payment, Ann refunds 30.00 alone. Another 30.00 of that payment need a second person, whoever asks, and also if the first refund fails.
+ *
+ * <p>Both limits are for all operators and instances together, so a second account gains nothing. Nothing that was counted is ever given
+ * back. Immutable and thread-safe.
+ *
+ * @param perPayment minor units for one payment in all its life, by upper-case currency; zero for an unlisted currency
+ * @param perDay minor units for one day (UTC, by the database's clock), by upper-case currency; zero for an unlisted currency
+ */
+public record AloneLimits(Map<String, Long> perPayment, Map<String, Long> perDay) {
+
+    /** Everything needs two people. */
+    public static final AloneLimits NONE = new AloneLimits(Map.of(), Map.of());
+
+    private static final AloneAllowance NOTHING = new AloneAllowance(0, 0, List.of());
+
+    public AloneLimits {
+        perPayment = Map.copyOf(perPayment);
+        perDay = Map.copyOf(perDay);
+    }
+
+    /**
+     * Reads what is left of the limits for these payments, with a fixed number of statements, and none if no limit is set. Locks nothing.
+     *
+     * @return a function that takes any of these payments, and reads nothing further
+     */
+    public Function<PaymentsRecord, AloneAllowance> allowances(DSLContext sql, List<PaymentsRecord> payments) {
+        return perPayment.isEmpty() || payments.isEmpty()
+                ? any -> NOTHING
+                : allowances(sql, payments, DatabaseClock.read(sql));
+    }
+
+    private Function<PaymentsRecord, AloneAllowance> allowances(
+            DSLContext sql, List<PaymentsRecord> payments, Instant now) {
+        LostCommits lost = LostCommits.read(sql, payments.getFirst());
+        Instant lostUntil = lost.lostUntil();
+        // A failover may have lost a part of today's totals.
+        if (lost.check().mayLackCommits() || (lostUntil != null && !lostUntil.isBefore(dayOf(now)))) {
+            return any -> NOTHING;
+        }
+        Map<String, Long> usedToday = sql.fetch(
+                        DAILY_TOTALS_ALONE,
+                        DAILY_TOTALS_ALONE.CURRENCY.in(perDay.keySet()),
+                        DAILY_TOTALS_ALONE.UTC_DAY.eq(dayOf(now)))
+                .intoMap(DAILY_TOTALS_ALONE.CURRENCY, DAILY_TOTALS_ALONE.TOTAL_MINOR);
+        List<ActsAloneRecord> acts = sql.fetch(
+                ACTS_ALONE,
+                ACTS_ALONE.PROVIDER_PAYMENT_ID.in(payments.stream()
+                        .map(PaymentsRecord::getProviderPaymentId)
+                        .toList()));
+        return payment -> new AloneAllowance(
+                perPayment.getOrDefault(payment.getCurrency(), 0L),
+                perDay.getOrDefault(payment.getCurrency(), 0L) - usedToday.getOrDefault(payment.getCurrency(), 0L),
+                acts.stream()
+                        .filter(act -> isAbout(act, payment))
+                        .map(act -> new AloneAllowance.Act(act.getOperationKey(), act.getAmountMinor()))
+                        .toList());
+    }
+
+    private static boolean isAbout(ActsAloneRecord act, PaymentsRecord payment) {
+        var at = new Payment.ProviderRef(act.getProvider(), act.getProviderAccount(), act.getProviderPaymentId());
+        return at.equals(PaymentTables.providerRef(payment))
+                && act.getCurrency().equals(payment.getCurrency());
+    }
+
+    /**
+     * Counts a refund or a decision against both limits, and returns true. Counts nothing and returns false if it exceeds either. May lock
+     * today's total, so call it before {@link DailyLimits#tryAddToDailyTotal}.
+     *
+     * @param operationKey the refund that is requested or decided; null for a decision about the payment
+     * @param amountMinor positive, in the payment's currency
+     */
+    public boolean tryToCount(LockedPayment locked, @Nullable String operationKey, long amountMinor) {
+        DSLContext sql = locked.sql;
+        PaymentsRecord payment = locked.row();
+        Instant now = locked.lockedAt;
+        if (amountMinor > perPayment.getOrDefault(payment.getCurrency(), 0L)) {
+            return false;
+        }
+        lockTodaysTotal(sql, payment, now);
+        AloneAllowance allowance = allowances(sql, List.of(payment), now).apply(payment);
+        if (amountMinor > allowance.leftMinor(locked.allBooks(), operationKey)) {
+            return false;
+        }
+        sql.update(DAILY_TOTALS_ALONE)
+                .set(DAILY_TOTALS_ALONE.TOTAL_MINOR, DAILY_TOTALS_ALONE.TOTAL_MINOR.plus(amountMinor))
+                .where(DAILY_TOTALS_ALONE.CURRENCY.eq(payment.getCurrency()), DAILY_TOTALS_ALONE.UTC_DAY.eq(dayOf(now)))
+                .execute();
+        sql.insertInto(ACTS_ALONE)
+                .set(ACTS_ALONE.PROVIDER, payment.getProvider())
+                .set(ACTS_ALONE.PROVIDER_ACCOUNT, payment.getProviderAccount())
+                .set(ACTS_ALONE.PROVIDER_PAYMENT_ID, payment.getProviderPaymentId())
+                .set(ACTS_ALONE.OPERATION_KEY, operationKey)
+                .set(ACTS_ALONE.AMOUNT_MINOR, amountMinor)
+                .set(ACTS_ALONE.CURRENCY, payment.getCurrency())
+                .execute();
+        return true;
+    }
+
+    private static void lockTodaysTotal(DSLContext sql, PaymentsRecord payment, Instant now) {
+        var insert = sql.insertInto(DAILY_TOTALS_ALONE)
+                .set(DAILY_TOTALS_ALONE.CURRENCY, payment.getCurrency())
+                .set(DAILY_TOTALS_ALONE.UTC_DAY, dayOf(now))
+                .set(DAILY_TOTALS_ALONE.TOTAL_MINOR, 0L);
+        // Plain SQL, because MariaDB rejects what jOOQ generates for MySQL.
+        sql.execute("{0} ON DUPLICATE KEY UPDATE total_minor = total_minor", insert);
+    }
+
+    private static Instant dayOf(Instant time) {
+        return time.truncatedTo(ChronoUnit.DAYS);
+    }
+}

@@ -1,0 +1,385 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
+import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
+import static dev.refundfence.engine.types.Resolution.CLOSE_DISPUTE;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
+import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
+import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
+import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.Blocked;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.services.Waits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Attacks on the limits for acting alone: 50.00 EUR for each payment, and 120.00 EUR a day. Ann is the only reviewer. */
+@Tag("service")
+class ActingAloneTest {
+
+    private static final AloneLimits LIMITS =
+            new AloneLimits(Map.of("EUR", 5_000L, "USD", 1_000L), Map.of("EUR", 12_000L, "USD", 1_000L));
+    private static final DailyLimits NO_DAILY_LIMITS = new DailyLimits(Map.of());
+    private static final String ALONE = "alone";
+    private static final String WAITS = "waits";
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final RefundIntake intake = intake(store.transactions, NO_DAILY_LIMITS);
+    private final Resolutions resolutions = new Resolutions(
+            store.transactions,
+            StoreFixture::contract,
+            query -> PaymentRead.NOT_READ,
+            StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)), LIMITS),
+            NO_DAILY_LIMITS);
+    private final String payment = store.payment();
+
+    @BeforeEach
+    void stayWithinOneDay() {
+        Waits.awaitUntil(
+                () -> "midnight UTC, because it is near",
+                () -> store.transactions.read(
+                        sql -> sql.fetchValue(DSL.field("UTC_TIME() < '23:59:40'", Boolean.class))));
+    }
+
+    private static RefundIntake intake(Transactions transactions, DailyLimits limits) {
+        return new RefundIntake(transactions, StoreFixture::contract, limits, Map.of(), LIMITS, null, request -> {});
+    }
+
+    @Test
+    void sole_owner_refunds_and_the_audit_log_says_so() {
+        ValidRefundRequest request = seen(payment, 5_000);
+
+        assertThat(brief(intake.accept(request, "ann"))).isEqualTo(ALONE);
+
+        long job = store.rows.jobId(request.key());
+        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
+        assertThat(store.rows.paymentOf(job).getRefundedMinor()).isEqualTo(5_000);
+        assertThat(auditLog()).containsExactly("ann refund_alone 5000");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SEND_AGAIN", "CONFIRM_SUCCEEDED", "CONFIRM_NOTHING_MOVED", "PAID_ANOTHER_WAY"})
+    void sole_owner_decides_as_announced_and_the_audit_log_says_so(Resolution resolution) {
+        long job = desk.inReview(payment);
+        assertThat(announced(job, resolution)).isEqualTo(ALONE);
+
+        assertThat(decide(desk.proposal(job, resolution))).isEqualTo(ALONE);
+
+        assertThat(auditLog()).containsExactly("ann resolve_alone 1500");
+    }
+
+    @Test
+    void splitting_an_amount_or_changing_the_account_gets_round_nothing() {
+        assertThat(List.of(refund(payment, 5_001), refund(payment, 3_000), refund(payment, 1_999)))
+                .containsExactly(WAITS, ALONE, ALONE);
+        String other = store.payment();
+        refund(other, 3_000);
+
+        assertThat(brief(intake.accept(seen(other, 2_001), "bob"))).isEqualTo(WAITS);
+        assertThat(refund(other, 2_000)).isEqualTo(ALONE);
+    }
+
+    @Test
+    void the_days_sum_is_for_all_payments_refunds_and_decisions_and_begins_anew_at_midnight() {
+        refund(payment, 5_000);
+        refund(store.payment(), 5_000);
+        decide(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED));
+        long job = desk.inReview();
+
+        assertThat(List.of(announced(job, CONFIRM_NOTHING_MOVED), decide(desk.proposal(job, CONFIRM_NOTHING_MOVED))))
+                .containsOnly(WAITS);
+        assertThat(List.of(refund(store.payment(), 501), refund(store.payment(), 500)))
+                .containsExactly(WAITS, ALONE);
+        assertThat(decide(desk.proposal(job, LOOK_UP_AGAIN))).isEqualTo(ALONE);
+
+        store.asOwner("UPDATE daily_totals_alone SET utc_day = utc_day - INTERVAL 1 DAY");
+        assertThat(List.of(refund(payment, 1), refund(store.payment(), 5_000))).containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void clicking_twice_makes_one_refund_and_counts_once() {
+        ValidRefundRequest request = seen(payment, 2_000);
+        Proposal transfer = transfer(store.payment(), 2_000);
+        intake.preview(request, "ann");
+
+        intake.accept(request, "ann");
+        assertThat(intake.accept(request, "ann")).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(List.of(decide(transfer), decide(transfer))).containsOnly(ALONE);
+
+        assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
+        assertThat(refund(store.payment(), 5_000)).isEqualTo(ALONE);
+    }
+
+    @Test
+    void second_tab_is_refused_and_a_script_that_has_not_seen_the_first_refund_waits() {
+        ValidRefundRequest secondTab = seen(payment, 2_000);
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), "ann")))
+                .isEqualTo(ALONE);
+
+        assertThat(brief(intake.accept(secondTab, "ann"))).isEqualTo("balance_changed");
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), "ann")))
+                .isEqualTo(WAITS);
+        assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
+    }
+
+    @Test
+    void two_instances_at_once_share_the_days_sum() {
+        refund(store.payment(), 5_000);
+        ValidRefundRequest here = seen(payment, 4_000);
+        ValidRefundRequest there = seen(store.payment(), 4_000);
+        RefundIntake otherInstance = intake(new Transactions(store.pool), NO_DAILY_LIMITS);
+
+        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, "ann"))) {
+            var racing = CompletableFuture.supplyAsync(() -> otherInstance.accept(there, "bob"));
+            Blocked.untilWaiting(store, racing);
+            first.goOn();
+
+            assertThat(brief(racing.join())).isEqualTo(WAITS);
+        }
+    }
+
+    @Test
+    void cancelling_or_calling_a_refund_unpaid_gives_nothing_back() {
+        ValidRefundRequest cancelled = seen(payment, 4_000);
+        intake.accept(cancelled, "ann");
+        store.cancels.cancel(cancelled.key());
+        assertThat(desk.refundable(payment)).isEqualTo(10_000);
+        assertThat(refund(payment, 1_001)).isEqualTo(WAITS);
+
+        String other = store.payment();
+        decide(desk.proposal(desk.inReview(other), CONFIRM_NOTHING_MOVED));
+        assertThat(List.of(refund(other, 3_501), refund(other, 3_500))).containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void the_review_of_a_refund_that_was_made_alone_does_not_count_again_for_its_payment() {
+        ValidRefundRequest request = seen(payment, 4_000);
+        intake.accept(request, "ann");
+        long job = store.rows.jobId(request.key());
+        store.toReview(store.claimed(job));
+
+        assertThat(decide(desk.proposal(job, CONFIRM_NOTHING_MOVED))).isEqualTo(ALONE);
+
+        assertThat(List.of(refund(payment, 1_001), refund(payment, 1_000))).containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void each_currency_has_only_its_own_limits() {
+        assertThat(List.of(
+                        refund(store.payment(10_000, "JPY"), 1),
+                        refund(store.payment(10_000, "USD"), 1_001),
+                        refund(store.payment(10_000, "USD"), 1_000),
+                        refund(store.payment(10_000, "USD"), 1)))
+                .containsExactly(WAITS, WAITS, ALONE, WAITS);
+
+        var inDinars = new Details("pr-1", 1L, "KWD", null, null, null);
+        assertThat(decide(store.proposal(desk.inReview(), CONFIRM_SUCCEEDED, inDinars)))
+                .isEqualTo(WAITS);
+    }
+
+    @Test
+    void all_counts_with_the_amount_that_it_comes_to() {
+        assertThat(List.of(payment, store.payment(5_000, "EUR")))
+                .map(id -> brief(intake.accept(StoreFixture.request(id, 1).asAll(0), "ann")))
+                .containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void neither_a_batchs_line_nor_a_decision_in_bulk_is_made_alone() {
+        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", false, false, false);
+        var at = store.payments
+                .find(StoreFixture.SHOP, payment)
+                .orElseThrow()
+                .payment()
+                .providerRef();
+        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 100), at, null, 0, null, null);
+
+        assertThat(brief(store.transactions.read(sql -> intake.acceptBatchLine(sql, terms, line))))
+                .isEqualTo(WAITS);
+        assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    @Test
+    void the_callers_daily_limit_holds_and_its_refusal_counts_nothing() {
+        RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
+        limited.accept(seen(payment, 3_000), "ann");
+
+        assertThat(brief(limited.accept(seen(payment, 2_000), "ann"))).isEqualTo("daily_limit_exceeded");
+        assertThat(refund(payment, 2_000)).isEqualTo(ALONE);
+    }
+
+    @Test
+    void a_refund_that_was_announced_as_waiting_waits_and_its_author_cannot_approve_it() {
+        ValidRefundRequest request = seen(payment, 100);
+        assertThat(brief(intake.withoutActingAlone().accept(request, "ann"))).isEqualTo(WAITS);
+
+        var approvals = new Approver(store.transactions);
+        assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("OWN_RESOLUTION");
+    }
+
+    @Test
+    void pointing_the_payment_elsewhere_afterwards_needs_a_second_person() {
+        ValidRefundRequest request = seen(payment, 100);
+        intake.accept(request, "ann");
+
+        store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
+
+        assertThat(store.claim(store.rows.jobId(request.key())).result().name()).isEqualTo("HELD");
+    }
+
+    @Test
+    void a_small_typed_amount_does_not_hide_the_money_that_a_decision_touches() {
+        ValidRefundRequest large = StoreFixture.request(payment, 5_001);
+        intake.accept(large);
+        long job = store.toReview(store.claimed(store.rows.jobId(large.key()))).jobId();
+        assertThat(decide(store.proposal(job, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("pr-1", 1L))))
+                .isEqualTo(WAITS);
+
+        String hinted = store.payment();
+        long small = desk.inReview(hinted);
+        long outflow = desk.outside(hinted, 6_000, false);
+        String id = desk.standing(hinted).outflows().getLast().outflow().reference();
+        assertThat(decide(store.proposal(small, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(id, 1L))))
+                .isEqualTo(WAITS);
+        assertThat(decide(desk.proposal(hinted, DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow))))
+                .isEqualTo(WAITS);
+
+        String disputed = store.payment();
+        desk.dispute(disputed, Dispute.Status.OPEN);
+        assertThat(decide(desk.proposal(disputed, CLOSE_DISPUTE, ProposalDetails.ofDispute("dp-" + disputed, 1L))))
+                .isEqualTo(WAITS);
+
+        String exceeded = store.payment();
+        desk.outside(exceeded, 10_001, true);
+        long excess = desk.standing(exceeded).cases().getFirst().id();
+        assertThat(decide(desk.proposal(exceeded, ACCEPT_DIFFERENCE, ProposalDetails.ofCase(excess))))
+                .isEqualTo(WAITS);
+    }
+
+    @Test
+    void dismissing_money_and_paying_it_again_add_up() {
+        long outflow = desk.outside(payment, 2_000, true);
+
+        assertThat(List.of(
+                        decide(desk.proposal(payment, DISMISS_OUTFLOW, ProposalDetails.ofOutflow(outflow))),
+                        decide(transfer(payment, 2_000)),
+                        refund(payment, 2_000),
+                        decide(transfer(payment, 1_001))))
+                .containsExactly(ALONE, ALONE, WAITS, WAITS);
+    }
+
+    @Test
+    void a_failover_renews_neither_the_days_sum_nor_the_payments_limit() {
+        FailoverMonitor watch = store.watch();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        assertThat(refund(store.payment(), 1)).as("before the adoption").isEqualTo(WAITS);
+
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
+        assertThat(refund(store.payment(), 1)).as("on the day of the loss").isEqualTo(WAITS);
+
+        // Ann's two refunds of 20.00 were sent, and their records were lost. The provider dates only one.
+        desk.outside(payment, 2_000, Instant.now().minus(Duration.ofHours(1)));
+        desk.outside(payment, 2_000, true);
+        store.asOwner("""
+                UPDATE database_identity SET lost_from = lost_from - INTERVAL 2 DAY, lost_until = lost_until - INTERVAL 2 DAY""");
+        assertThat(List.of(refund(payment, 1_001), refund(payment, 1_000))).containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void the_applications_user_cannot_forget_an_act() {
+        assertThatThrownBy(() -> store.rows.execute("DELETE FROM acts_alone")).hasStackTraceContaining("denied");
+    }
+
+    /** A request that has seen the payment's present balance, as the desk's has. */
+    private ValidRefundRequest seen(String paymentId, long minor) {
+        var stored = store.payments.find(StoreFixture.SHOP, paymentId).orElseThrow();
+        var amount = new Money(minor, stored.payment().captured().currency());
+        return new ValidRefundRequest(
+                StoreFixture.request(paymentId, minor).key(),
+                paymentId,
+                amount,
+                ValidRefundRequest.Extras.NONE,
+                null,
+                false,
+                stored.refundableMinor());
+    }
+
+    private String refund(String paymentId, long minor) {
+        return brief(intake.accept(seen(paymentId, minor), "ann"));
+    }
+
+    private Proposal transfer(String paymentId, long minor) {
+        return desk.proposal(paymentId, RECORD_TRANSFER, new Details(null, minor, null, null, null, null));
+    }
+
+    private String decide(Proposal proposal) {
+        return switch (resolutions.propose(proposal, DecisionMode.SINGLE)) {
+            case ResolutionAnswer.Applied applied -> ALONE;
+            case ResolutionAnswer.AwaitingApproval waiting -> WAITS;
+            case ResolutionAnswer other -> other.toString();
+        };
+    }
+
+    private String announced(long job, Resolution resolution) {
+        return resolutions.reviewState(new Subject.OfRefund(store.rows.key(job))).choices().stream()
+                        .anyMatch(choice -> choice.resolution() == resolution && !choice.needsApproval())
+                ? ALONE
+                : WAITS;
+    }
+
+    private static String brief(AcceptAnswer answer) {
+        if (answer instanceof AcceptAnswer.Refused refused) {
+            return refused.code().word();
+        }
+        return Reviews.HELD_APPROVAL.equals(
+                        ((AcceptAnswer.Accepted) answer).refund().waitsFor())
+                ? WAITS
+                : ALONE;
+    }
+
+    private List<String> auditLog() {
+        return store.transactions.read(sql -> sql.fetch(OPERATOR_ACTIONS)
+                .map(row -> row.getOperator() + " " + row.getAction() + " " + row.getAmountMinor()));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.refundfence.app.desk.payment;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.AmountField;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskProblem;
+import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.Message;
+import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
+import dev.refundfence.app.operator.RefundRequestService.RequestResult;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.http.ProblemException;
+import java.util.Objects;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * The dialog that refunds a payment, on that payment's page: an amount, and then a confirmation. The refund's idempotency key is generated
+ * with the first step and is part of the second's address, so a double click, a reload and the back button all repeat the same request. The
+ * request carries the balance that the confirmation has shown, so of two tabs that confirm a refund at once, only the first makes it.
+ */
+@Controller
+class RefundDialogController {
+
+    private static final String PATH = "/desk/payment/refund";
+
+    private final PaymentController paymentPage;
+    private final RefundRequestService service;
+    private final RefundQueries refunds;
+
+    RefundDialogController(PaymentController paymentPage, RefundRequestService service, RefundQueries refunds) {
+        this.paymentPage = paymentPage;
+        this.service = service;
+        this.refunds = refunds;
+    }
+
+    /**
+     * The second step, as shown and as sent back.
+     *
+     * @param seen the payment's refundable minor units when it was shown
+     * @param alone whether the operator was told that the refund needs no second person
+     */
+    record Confirmation(String caller, String id, String key, long minor, String currency, long seen, boolean alone) {}
+
+    /** Shows what the refund would do. Stores nothing. */
+    @GetMapping(PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    ModelAndView preview(
+            @RequestParam String caller,
+            @RequestParam String id,
+            @RequestParam String key,
+            @RequestParam String amount,
+            CurrentUser user,
+            RedirectAttributes redirect) {
+        RefundForm.requireOwnKey(key);
+        ModelAndView page = paymentPage.show(caller, id, "");
+        var stored = (StoredPayment) Objects.requireNonNull(page.getModel().get("stored"));
+        String currency = stored.payment().captured().currency();
+        long minor;
+        try {
+            minor = AmountField.parseMinor(DeskRequests.typed(amount), currency);
+        } catch (ProblemException wrong) {
+            return askForAmountAgain(page, amount, Message.of(wrong));
+        }
+        long seen = stored.refundableMinor();
+        RequestResult result = service.request(
+                new OperatorRefund(caller, key, id, minor, currency, null, false, seen), true, user.name());
+        if (wasSentBefore(result)) {
+            return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
+        }
+        if (result.status().equals("refused")) {
+            return askForAmountAgain(page, amount, Message.of(result));
+        }
+        return page.addObject(
+                        "confirmation",
+                        new Confirmation(caller, id, key, minor, currency, seen, !result.awaitsApproval()))
+                .addObject(
+                        "hasSameAmount",
+                        refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1).stream()
+                                .anyMatch(other -> other.amountMinor() == minor));
+    }
+
+    /** A refund that was announced as waiting for a second person waits, even if the limits would let it go out by now. */
+    @PostMapping(PATH)
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    String send(Confirmation shown, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
+        RefundForm.requireOwnKey(shown.key());
+        String why = DeskRequests.typed(reason);
+        if (why.isEmpty()) {
+            throw DeskProblem.DESK_FORM.exception("new_refund.no_reason");
+        }
+        var refund = new OperatorRefund(
+                shown.caller(), shown.key(), shown.id(), shown.minor(), shown.currency(), why, false, shown.seen());
+        RequestResult result = shown.alone()
+                ? service.request(refund, false, user.name())
+                : service.requestApproval(refund, user.name());
+        if (wasSentBefore(result)) {
+            return redirectToEarlierRefund(result, user, redirect);
+        }
+        if (result.status().equals("refused")) {
+            redirect.addFlashAttribute(Notice.ATTRIBUTE, Notice.refusal(Message.of(result)));
+            return "redirect:" + user.paymentLink(shown.caller(), shown.id());
+        }
+        Notice.flashSuccess(
+                redirect, result.awaitsApproval() ? message("new_refund.recorded") : message("new_refund.made"));
+        return "redirect:" + user.refundLink(result.caller(), result.operationKey());
+    }
+
+    private static boolean wasSentBefore(RequestResult result) {
+        return result.status().equals("already_accepted") || "operation_key_conflict".equals(result.code());
+    }
+
+    private static String redirectToEarlierRefund(RequestResult result, CurrentUser user, RedirectAttributes redirect) {
+        Notice.flashSuccess(redirect, message("new_refund.recorded_before"));
+        return "redirect:" + user.refundLink(result.caller(), result.operationKey());
+    }
+
+    /** With a new key, because a refusal can use up its key. */
+    private static ModelAndView askForAmountAgain(ModelAndView page, String amount, Message why) {
+        return page.addObject("refundForm", RefundForm.withNewKey(amount))
+                .addObject(Notice.ATTRIBUTE, Notice.refusal(why));
+    }
+}

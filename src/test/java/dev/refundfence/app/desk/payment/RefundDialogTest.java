@@ -1,0 +1,100 @@
+package dev.refundfence.app.desk.payment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.engine.StoreFixture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The dialog says beforehand whether a refund goes out at once. One person may refund 1.00 EUR of a payment. */
+class RefundDialogTest {
+
+    private static final String PATH = "/desk/payment/refund";
+    private static final String AT_ONCE = "It goes out at once";
+    private static final String MADE = "The refund is recorded, and needs no second person";
+    private static final String WAITS = "It is sent once a second person has approved it";
+
+    private final DeskFixture desk = DeskFixture.shared();
+    private final DeskClient ann = desk.as("ann");
+    private final String payment = desk.store.payment();
+
+    private Page paymentPage(String id) {
+        return ann.open("/desk/payment?caller=shop&id=" + id);
+    }
+
+    private Page dialog(String id, String amount) {
+        String key = paymentPage(id).valueStartingWith("desk-");
+        return ann.open(PATH + "?caller=shop&id=" + id + "&key=" + key + "&amount=" + amount);
+    }
+
+    private static String confirm(Page dialog, String... forged) {
+        return dialog.send(
+                        PATH,
+                        Stream.concat(Stream.of("reason", "ticket 7"), Stream.of(forged))
+                                .toArray(String[]::new))
+                .text();
+    }
+
+    private long left() {
+        return desk.store
+                .payments
+                .find(StoreFixture.SHOP, payment)
+                .orElseThrow()
+                .refundableMinor();
+    }
+
+    @Test
+    void clicking_twice_or_in_two_tabs_makes_one_refund() {
+        Page dialog = dialog(payment, "0.40");
+        Page otherTab = dialog(payment, "0.40");
+        assertThat(dialog.text()).contains(AT_ONCE);
+
+        assertThat(confirm(dialog)).contains(MADE);
+
+        assertThat(confirm(dialog)).contains("No second refund was made");
+        assertThat(confirm(dialog, "minor", "10")).contains("No second refund was made");
+        assertThat(confirm(otherTab)).contains("balance has changed meanwhile", "Up to €0.60 goes out");
+        assertThat(left()).isEqualTo(9_960);
+    }
+
+    @Test
+    void above_the_limit_it_waits_whatever_the_form_claims() {
+        Page dialog = dialog(payment, "1.01");
+
+        assertThat(dialog.text()).contains("It waits until a second person").doesNotContain(AT_ONCE);
+        assertThat(confirm(dialog, "alone", "true")).contains(WAITS);
+    }
+
+    @Test
+    void what_was_announced_as_waiting_waits() {
+        assertThat(confirm(dialog(payment, "1.00"), "alone", "false")).contains(WAITS);
+    }
+
+    @Test
+    void a_small_correction_is_announced_and_made_alone() {
+        Page page = paymentPage(payment);
+        assertThat(page.text()).contains("at most €1.00 takes effect at once");
+
+        assertThat(page.decide("/desk/payment/decide", "record_transfer", "amount", "1")
+                        .text())
+                .contains("A second person must approve the refund")
+                .doesNotContain("takes effect at once");
+        assertThat(ann.open("/desk/audit?action=resolve_alone").text())
+                .contains("ann Decided without a second person", payment);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4550, EUR", "150000, TWD", "1500, JPY", "1500, KWD"})
+    void the_amount_that_is_offered_is_all_that_is_left(long minor, String currency) {
+        String id = desk.store.payment(minor, currency);
+
+        Page dialog = dialog(id, paymentPage(id).select("#refund-amount").val());
+
+        assertThat(dialog.select("[name=minor]").val()).isEqualTo("" + minor);
+    }
+}
