@@ -17,7 +17,7 @@ GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (verdict, code, message, waiting_at) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at) ON `${schema}`.settlement_files TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at, open_differences, count_due_at) ON `${schema}`.settlement_files TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_explanations TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.observation_matches TO ${accounts};
@@ -43,6 +43,7 @@ GRANT SELECT, INSERT, UPDATE (roles, issued_at) ON `${schema}`.sso_accounts TO $
 GRANT SELECT ON `${schema}`.flyway_schema_history TO ${accounts};
 GRANT SELECT ON `${schema}`.database_id TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.dispute_reports TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.announced_entries TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.dismissed_orphans TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};

@@ -186,3 +186,26 @@ DROP PROCEDURE IF EXISTS erase_refund_jobs;
 -- Every call about the payment names it. It cannot change once a refund was sent.
 ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
 ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;
+
+-- How many differences the file's statement had open at its last count, for the inbox (OpenDifferences).
+ALTER TABLE settlement_files ADD COLUMN open_differences BIGINT NOT NULL DEFAULT 0;
+-- When they are next counted. Null before the comparison has ended, and once none is open or may yet open by the passing of time.
+ALTER TABLE settlement_files ADD COLUMN count_due_at DATETIME(6) NULL;
+CREATE INDEX ix_settlement_files_count_due ON settlement_files (count_due_at);
+
+/* [jooq ignore start] */
+UPDATE settlement_files SET count_due_at = UTC_TIMESTAMP(6) WHERE compared_at > UTC_TIMESTAMP(6) - INTERVAL 35 DAY;
+/* [jooq ignore stop] */
+
+-- One row: which of the inbox's entries the chat has been told of (AnnouncedEntries).
+CREATE TABLE announced_entries (
+    id          INT         NOT NULL,
+    -- A line for each entry, with a hash of its identity and its size.
+    entries     MEDIUMTEXT  NOT NULL,
+    -- How many notices were begun. Every update names it, so that of several instances only one sends the next.
+    notices     BIGINT      NOT NULL,
+    -- No further notice is begun before this time.
+    quiet_until DATETIME(6) NOT NULL,
+    CONSTRAINT pk_announced_entries PRIMARY KEY (id),
+    CONSTRAINT ck_announced_entries_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

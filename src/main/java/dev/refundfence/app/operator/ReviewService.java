@@ -1,12 +1,15 @@
 package dev.refundfence.app.operator;
 
 import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +44,12 @@ public final class ReviewService {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no such refund or payment");
         }
         return state;
+    }
+
+    /** The state of each entry's refund or payment, by a number of statements that does not grow with the entries. */
+    public Map<Subject, ReviewState> reviewStates(List<OpenReview> entries) {
+        return resolutions.reviewStates(
+                entries.stream().map(OpenReview::subject).toList());
     }
 
     public Outcome applyOrPropose(Subject subject, ResolutionBody body, String operator) {

@@ -245,6 +245,8 @@ public record RefundsProperties(
      *     all instances, which encrypts the sessions. Changing it logs everybody out.
      * @param idleTimeout How long a session at the desk lasts without use.
      * @param url The address at which operators open the desk, such as {@code https://refunds.example/desk}. Temporal's UI shows it beside each refund.
+     * @param chatWebhook A secret. The address of a chat's incoming webhook, which is told when something enters the inbox (see
+     *     docs/how-to/desk.md). It needs {@code refunds.desk.url} with its host. Give all instances the same value.
      * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
@@ -258,6 +260,8 @@ public record RefundsProperties(
             @DefaultValue("/desk")
             @Pattern(regexp = "(https?://\\S+)?/desk", message = "must be like https://host/desk")
             String url,
+
+            @DefaultValue("") String chatWebhook,
 
             @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be like https://host")
             String temporalUi,

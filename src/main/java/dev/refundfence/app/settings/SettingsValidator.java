@@ -53,6 +53,14 @@ final class SettingsValidator {
                         || (settings.operators().isEmpty() && !settings.sso().isOn()),
                 "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
                         + " the same on all instances (openssl rand -hex 32)");
+        String chat = settings.desk().chatWebhook();
+        if (!chat.isBlank()) {
+            addErrorIfUnparsable(errors, "refunds.desk.chat-webhook", () -> Webhook.parseAddress(chat));
+            addErrorUnless(
+                    errors,
+                    settings.desk().url().startsWith("http"),
+                    "refunds.desk.url must be like https://host/desk, because the chat's notices link to it");
+        }
         errors.addAll(settings.sso().validate());
         addErrorUnless(
                 errors,

@@ -7,6 +7,7 @@ import dev.refundfence.app.upload.UploadedFile;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.settlement.OpenDifferences;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
 import dev.refundfence.engine.settlement.Statement;
@@ -63,6 +64,7 @@ public final class Settlements {
     private final List<SettlementAccount> accounts;
     private final SettlementFiles files;
     private final Statements statements;
+    private final OpenDifferences openDifferences;
     private final Bulkhead bulkhead;
     private final Semaphore uploadSlots = new Semaphore(MAX_CONCURRENT_FILES);
     private final Set<Long> fileIdsInProgress = ConcurrentHashMap.newKeySet();
@@ -76,6 +78,7 @@ public final class Settlements {
         this.accounts = List.copyOf(enabled);
         this.files = new SettlementFiles(transactions);
         this.statements = new Statements(transactions);
+        this.openDifferences = new OpenDifferences(transactions);
         this.bulkhead = bulkhead;
     }
 
@@ -220,6 +223,21 @@ public final class Settlements {
                 .uncaughtExceptionHandler((thread, failure) ->
                         LOG.warn("an interrupted comparison could not be resumed, will retry", failure))
                 .start(this::resumeInterruptedComparison);
+        Thread.ofVirtual().name("settlement-count").start(this::countOpenDifferences);
+    }
+
+    /** Brings the inbox's numbers of open differences up to date, for the files whose count is due. Logs a failure. */
+    public void countOpenDifferences() {
+        List<String> providers =
+                accounts.stream().map(SettlementAccount::provider).toList();
+        try {
+            boolean wasDue = true;
+            while (wasDue) {
+                wasDue = openDifferences.countNext(providers, id -> statement(id, null));
+            }
+        } catch (RuntimeException failure) {
+            LOG.warn("a settlement file's open differences could not be counted, will retry", failure);
+        }
     }
 
     /** Finishes comparing a stored file with our records after a crash, so that nobody has to upload the file again. */
@@ -273,6 +291,7 @@ public final class Settlements {
             fileIdsInProgress.remove(file.id());
             releaseSlot.run();
         }
+        countOpenDifferences();
     }
 
     private void storeLines(SettlementFile file, UploadedFile upload, SettlementAccount account) throws IOException {

@@ -57,7 +57,7 @@ class CallerAccessTest {
             GET /desk/new-refund?key=desk-0123456789abcdef&caller=shop
             POST /desk/new-refund key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
             POST /desk/new-refund/provider provider=ledger&id=debit-$payment&caller=shop
-            GET /desk/approvals
+            GET /desk?cause=held_approval
             GET /desk/approval?caller=shop&key=$asked
             POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
             POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r

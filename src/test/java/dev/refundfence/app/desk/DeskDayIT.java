@@ -179,7 +179,10 @@ class DeskDayIT {
         ann.open("/desk/providers")
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
-        ann.open("/desk").assertAccessible().picture("inbox");
+        ann.open("/desk").assertAccessible().picture("inbox").pictureOnPhone("inbox-phone");
+        Locator otherLanguage = ann.page.locator(".languages button");
+        ann.activate(otherLanguage).assertAccessible().picture("inbox-zh").pictureOnPhone("inbox-phone-zh");
+        ann.activate(otherLanguage);
         ann.open("/desk/many?cause=refused_for_now").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
         ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
@@ -230,14 +233,14 @@ class DeskDayIT {
                         .text())
                 .contains("1 done.");
         ann.open("/desk")
-                .follow("payment pay-return-20500")
+                .follow("Order pay-return-20500")
                 .assertAccessible()
                 .type("Why you reject it", "it was never made")
                 .press("Reject")
                 .choose("This money did not leave");
         ann.page.getByLabel("Money to dismiss").selectOption(new SelectOption().setIndex(1));
         decide(ann.assertAccessible(), "This money did not leave", "Save");
-        bob.open("/desk").follow("payment pay-return-20500").press("Approve: dismiss €1.00");
+        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss €1.00");
         ann.open(scene.page("refund", "return-20431"))
                 .type("Why you reject it", "Stripe names another refund")
                 .press("Reject");
@@ -253,13 +256,27 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void a_refund_above_the_approval_limit_is_listed_and_leads_to_its_approval() {
+    void a_refund_above_the_approval_limit_is_approved_with_two_clicks_from_the_inbox() {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
-
-        assertThat(bob.open("/desk").follow("return-30001").text())
+        assertThat(bob.open(scene.page("refund", "return-30001")).text())
                 .contains("CHF 900.00 Waiting for approval", "A second person checks it");
         assertThat(bob.page.getByText("Check and approve").getAttribute("href"))
                 .isEqualTo(scene.page("approval", "return-30001"));
+        ann.open("/desk")
+                .follow("1 Waits for approval")
+                .assertAccessible()
+                .picture("approvals")
+                .pictureOnPhone("approvals-phone");
+        assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
+        bob.takeClicks();
+
+        bob.follow("Order pay-return-30001").press("Approve and send");
+
+        int clicks = bob.takeClicks();
+        System.out.printf("Errand 'approve': %d clicks, 1 person%n", clicks);
+        assertThat(bob.text()).contains("1 refund is approved");
+        assertThat(bob.page.locator("nav .count").count()).isZero();
+        scene.shop.awaitState("return-30001", "succeeded");
     }
 
     @Test

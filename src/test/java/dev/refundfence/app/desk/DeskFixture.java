@@ -138,7 +138,8 @@ public final class DeskFixture implements AutoCloseable {
                         new Standstills(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(
-                RequestPools.class, () -> new RequestPools(transactions, store.login(), Duration.ofSeconds(6)));
+                RequestPools.class,
+                () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
         beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
         beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);

@@ -38,8 +38,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.http.HttpHeaders;
 
-/** The desk with a million refunds. Times depend on the machine, so they are printed; sizes and rows read are asserted. */
+/** The desk with a million refunds and 5,000 reviews. Times depend on the machine, so they are printed; sizes, statements and rows read are asserted. */
 @Tag("service")
 @Tag("long")
 @Tag("desk")
@@ -48,8 +49,13 @@ class DeskScaleIT {
     private static final int REFUNDS = Integer.getInteger("desk.refunds", 1_000_000);
     private static final int LARGEST_PAGE_BYTES = 150_000;
 
-    // A window of the search has 10,000 refunds, each read in up to six indexes.
-    private static final long MOST_ROWS_READ = 70_000;
+    // A window of the search has 10,000 refunds, each read in up to six indexes. The inbox reads its 4,000 listed
+    // entries
+    // twice, and today's 2,700 refunds.
+    private static final long MOST_ROWS_READ = 100_000;
+
+    // Fewer than the rows of any list. InboxTest holds that the number does not grow with them.
+    private static final long MOST_STATEMENTS = 49;
     private static final int TRIES = 5;
 
     private static final HttpClient CLIENT = HttpClient.newBuilder()
@@ -143,7 +149,10 @@ class DeskScaleIT {
                         "/decide?caller=shop&key=return-00020011",
                         "/payment?caller=shop&id=order-00020021",
                         "/batches",
-                        "/approvals",
+                        "?cause=held_approval",
+                        "/many?cause=returned",
+                        "/providers",
+                        "/audit",
                         "/approval?caller=shop&key=return-00020013",
                         "/audit?who=nobody",
                         "/audit?key=return-00020013",
@@ -151,40 +160,46 @@ class DeskScaleIT {
                         "/audit?" + oneDay,
                         "/zone")
                 .forEach(page -> pages.add("/desk" + page));
+        pages.add("/operator/v1/reviews?limit=100");
         return pages;
     }
 
     @Test
     @Timeout(600)
-    void no_page_is_large_or_reads_many_rows() throws Exception {
+    void no_page_is_large_or_takes_many_statements_or_reads_many_rows() throws Exception {
         List<String> faults = new ArrayList<>();
-        System.out.println("first ms | median ms |  KB | rows read | page");
+        System.out.println("first ms | median ms |  KB | statements | rows read | page");
         for (String page : pages()) {
             long[] millis = new long[TRIES + 1];
             long rows = Long.MAX_VALUE;
+            long statements = Long.MAX_VALUE;
             HttpResponse<String> response = null;
             for (int i = 0; i <= TRIES; i++) {
-                long before = rowsRead();
+                long before = sumOfCounters("Handler_read%");
+                long selectsBefore = sumOfCounters("Com_select");
                 long start = System.nanoTime();
                 response = get(page);
                 millis[i] = millisSince(start);
                 // The counters are the whole server's, and background tasks only add to them.
-                rows = Math.min(rows, rowsRead() - before);
+                statements = Math.min(statements, sumOfCounters("Com_select") - selectsBefore);
+                rows = Math.min(rows, sumOfCounters("Handler_read%") - before);
             }
             Arrays.sort(millis, 1, millis.length);
             int bytes = response.body().getBytes(StandardCharsets.UTF_8).length;
             String line = String.format(
                     Locale.ROOT,
-                    "%8d | %9d | %3d | %9d | %s",
+                    "%8d | %9d | %3d | %10d | %9d | %s",
                     millis[0],
                     millis[1 + TRIES / 2],
                     bytes / 1_000,
+                    statements,
                     rows,
                     page);
             System.out.println(line);
             if (response.statusCode() / 100 != 2
                     || response.uri().getPath().contains("login")
                     || bytes > LARGEST_PAGE_BYTES
+                    || statements > MOST_STATEMENTS
                     || rows > MOST_ROWS_READ) {
                 faults.add("HTTP " + response.statusCode() + line);
             }
@@ -247,7 +262,13 @@ class DeskScaleIT {
     }
 
     private static HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(stack.applicationUrl() + path));
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(stack.applicationUrl() + path));
+        if (path.startsWith("/operator")) {
+            var operator = stack.operators().first();
+            request.header(
+                    "Authorization", "Basic " + HttpHeaders.encodeBasicAuth(operator.name(), operator.secret(), null));
+        }
+        return request;
     }
 
     private static HttpResponse<String> get(String path) throws IOException, InterruptedException {
@@ -262,9 +283,9 @@ class DeskScaleIT {
                 .toList();
     }
 
-    private static long rowsRead() throws SQLException {
+    private static long sumOfCounters(String names) throws SQLException {
         long rows = 0;
-        try (ResultSet counters = sql.executeQuery("SHOW GLOBAL STATUS LIKE 'Handler_read%'")) {
+        try (ResultSet counters = sql.executeQuery("SHOW GLOBAL STATUS LIKE '" + names + "'")) {
             while (counters.next()) {
                 rows += counters.getLong(2);
             }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Fills the tables with a year of refunds by set-based statements, with keys in the order of their indexes. Of 1,000
- * refunds, 10 failed, 2 wait in review, 1 for an approval, 1 came back and 1 is pending; 10 were decided by operators.
+ * refunds, 10 failed, 5 wait in review, 1 for an approval, 1 came back and 1 is pending; 10 were decided by operators.
  * The last 40 days have a settlement file each. The balances are not kept.
  */
 final class ManyRefunds {
@@ -20,7 +20,7 @@ final class ManyRefunds {
                 moved_minor, ended_unpaid)
             WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 249),
                 numbers AS (SELECT @low + a.i * 250 + b.i AS n FROM few a, few b WHERE @low + a.i * 250 + b.i <= @high),
-                refunds AS (SELECT n, LPAD(n, 8, '0') AS name, n % 1000 AS kind,
+                refunds AS (SELECT n, LPAD(n, 8, '0') AS name, IF(n % 1000 BETWEEN 16 AND 18, 11, n % 1000) AS kind,
                     @now - INTERVAL (@count - n) * (31536000 DIV @count) SECOND AS at FROM numbers)
             SELECT n, IF(n % 10 = 0, 'kiosk', 'shop'), CONCAT('return-', name), REPEAT('0', 64), CONCAT('order-', name),
                 IF(n % 4 = 0, 'stripe', 'ledger'), 'default', CONCAT('k', LPAD(n, 31, '0')),
@@ -75,10 +75,11 @@ final class ManyRefunds {
     // so that every day has one in a smaller run too.
     private static final List<String> FILES = List.of("""
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
-                period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at)
+                period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at, open_differences, count_due_at)
             WITH RECURSIVE days (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM days WHERE n < 40)
             SELECT n, 'ledger', 'default', LPAD(n, 64, '0'), 'plain', CONCAT(DATE(@now) - INTERVAL n DAY, '.csv'), 0,
-                DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now
+                DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now,
+                25, @now + INTERVAL 1 DAY
             FROM days""", """
             INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry, status, amount_minor,
                 currency, may_be_converted, at)

@@ -148,7 +148,7 @@ class OperatorCommandsTest {
                 "currency",
                 "EUR");
         call("ann", "/refunds", refund);
-        assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
+        assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
                 .find(RefundViewModels.parseKey("shop", payment))
                 .id();

@@ -36,7 +36,7 @@ class ProviderFieldsIT {
                 .hasToString("{\"refund_application_fee\":false}");
         DeskClient desk = RefusalScene.desk();
 
-        assertThat(desk.open("/desk/approvals").text()).contains("Keep our application fee");
+        assertThat(desk.open("/desk?cause=held_approval").text()).contains("Keep our application fee");
         DeskClient.Page page = desk.open("/desk/approval" + query);
         assertThat(page.text()).contains("Keep our application fee");
         page.send("/desk/login/language", "language", "zh-Hant-TW");

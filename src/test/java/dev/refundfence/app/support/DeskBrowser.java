@@ -66,6 +66,7 @@ public final class DeskBrowser implements AutoCloseable {
     private final String url;
     private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
+    private int clicks;
 
     private DeskBrowser(String url, boolean javaScript, String language) {
         this.url = url;
@@ -157,6 +158,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Toggles the checkbox whose label contains this text. */
     public DeskBrowser toggle(String label) {
+        clicks++;
         tabTo(page.getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName(label)));
         page.keyboard().press("Space");
         return this;
@@ -164,6 +166,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the radio button whose label contains this text. */
     public DeskBrowser choose(String label) {
+        clicks++;
         Locator radio = page.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(label));
         tabTo(page.locator("input[type=radio][name='" + radio.getAttribute("name") + "']"));
         page.keyboard().press("Space");
@@ -176,6 +179,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the option with this text in the list with this label, by typing it. */
     public DeskBrowser select(String label, String option) {
+        clicks++;
         Locator list = page.getByRole(
                 AriaRole.COMBOBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
         tabTo(list);
@@ -198,6 +202,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Opens the folded part whose summary contains this text. */
     public DeskBrowser unfold(String summary) {
+        clicks++;
         tabTo(page.locator("summary", new Page.LocatorOptions().setHasText(summary)));
         page.keyboard().press("Enter");
         return this;
@@ -209,6 +214,7 @@ public final class DeskBrowser implements AutoCloseable {
     }
 
     public DeskBrowser activate(Locator target) {
+        clicks++;
         tabTo(target);
         AtomicBoolean loaded = new AtomicBoolean();
         Consumer<Page> listener = any -> loaded.set(true);
@@ -217,6 +223,13 @@ public final class DeskBrowser implements AutoCloseable {
         page.waitForCondition(loaded::get);
         page.offLoad(listener);
         return this;
+    }
+
+    /** How many links, buttons, boxes and lists this person has used since the last call. Typing and {@link #open} do not count. */
+    public int takeClicks() {
+        int taken = clicks;
+        clicks = 0;
+        return taken;
     }
 
     /** Presses Tab until one of the elements has the focus. A way that an earlier call has gone is skipped. */
@@ -272,6 +285,11 @@ public final class DeskBrowser implements AutoCloseable {
         assertThat((Integer) page.evaluate("document.documentElement.scrollWidth"))
                 .as("the width of %s", page.url())
                 .isLessThanOrEqualTo(width);
+        assertThat((List<?>) page.locator(".side a, .work .amount, .held .num strong, .today dd")
+                        .evaluateAll("all => all.filter(one => one.getBoundingClientRect().right > innerWidth)"
+                                + ".map(one => one.textContent)"))
+                .as("the menu's entries and the inbox's amounts that are off a screen of %d pixels", width)
+                .isEmpty();
     }
 
     public void show(int width, ColorScheme scheme) {
@@ -282,6 +300,13 @@ public final class DeskBrowser implements AutoCloseable {
     /** With {@code -Drefunds.rewrite-docs=true}, saves the page as {@code docs/images/desk-NAME.png}. */
     public DeskBrowser picture(String name) {
         return pictureAs("desk-" + name);
+    }
+
+    /** As {@link #picture}, at a phone's width. */
+    public DeskBrowser pictureOnPhone(String name) {
+        show(360, ColorScheme.LIGHT);
+        picture(name).show(1280, ColorScheme.LIGHT);
+        return this;
     }
 
     /** The same, as {@code docs/images/NAME.png}. */

@@ -7,7 +7,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -358,15 +357,6 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .groupBy(BATCH_VERDICTS.CURRENCY)
                 .orderBy(BATCH_VERDICTS.CURRENCY)
                 .fetch(sum -> new Money(sum.value1().longValueExact(), sum.value2())));
-    }
-
-    /** The batch's oldest open refunds that wait for {@code cause}, so that operators can decide them together. */
-    public List<RefundKey> openRefundsByCause(long id, String cause, int limit) {
-        return transactions.read(sql -> sql.selectFrom(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
-                .where(REFUND_JOBS.BATCH_ID.eq(id), REFUND_JOBS.BATCH_STATUS.eq(cause), REFUND_JOBS.CLOSED_AT.isNull())
-                .orderBy(REFUND_JOBS.ID)
-                .limit(limit)
-                .fetch(Jobs::key));
     }
 
     /** Passes every checked line to {@code action}, in the file's order. No transaction is open while {@code action} runs. */

@@ -91,9 +91,14 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 limit);
     }
 
-    /** At most {@code limit} batches that have not ended, of all callers, the newest first. */
-    public List<Batch> listOpen(int limit) {
-        return list(BATCHES.ENDED_AT.isNull(), limit);
+    /** At most {@code limit} batches that are paused or wait for an approver, of all callers, the newest first. */
+    public List<Batch> listPausedOrAwaitingApproval(int limit) {
+        Condition awaitsApproval = BATCHES.STATE.eq(BatchState.CHECKED).and(BATCHES.NEEDS_APPROVAL.isTrue());
+        return list(
+                BATCHES.ENDED_AT
+                        .isNull()
+                        .and(BATCHES.STATE.eq(BatchState.PAUSED).or(awaitsApproval)),
+                limit);
     }
 
     /** At most {@code limit} batches with {@link Batch#unhandledLines}, ended or not, of all callers, the newest first. */

@@ -13,8 +13,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Result;
@@ -31,15 +33,12 @@ public final class DisputeReports {
 
     private DisputeReports() {}
 
-    /** The date of the newest webhook for each dispute and status of the payment. Reports that we fetched ourselves do not count. */
-    public static List<Instant> webhookDates(DSLContext sql, PaymentsRecord payment) {
-        return sql.select(DISPUTE_REPORTS.EVENT_AT)
-                .from(DISPUTE_REPORTS)
-                .where(
-                        PaymentTables.isPayment(DISPUTE_REPORTS, PaymentTables.providerRef(payment)),
-                        DISPUTE_REPORTS.EVENT_AT.isNotNull())
-                .orderBy(DISPUTE_REPORTS.EVENT_AT)
-                .fetch(DISPUTE_REPORTS.EVENT_AT);
+    /** The reports of at least one payment, by payment. Leaves out the payments that have none. */
+    public static Map<Payment.ProviderRef, List<DisputeReportsRecord>> findAll(
+            DSLContext sql, List<PaymentsRecord> payments) {
+        return sql.fetch(DISPUTE_REPORTS, PaymentTables.isAnyPayment(DISPUTE_REPORTS, payments)).stream()
+                .collect(Collectors.groupingBy(report -> new Payment.ProviderRef(
+                        report.getProvider(), report.getProviderAccount(), report.getProviderPaymentId())));
     }
 
     /**
@@ -155,7 +154,12 @@ public final class DisputeReports {
 
     /** The newest report of each dispute of the payment that is open, and that operators have not closed. */
     public static List<DisputeReportsRecord> openReports(DSLContext sql, PaymentsRecord payment) {
-        return findGroupedByDispute(sql, payment).stream()
+        return openReports(findGroupedByDispute(sql, payment));
+    }
+
+    /** The same for reports that are loaded already. Each list has those of one dispute. */
+    public static List<DisputeReportsRecord> openReports(Collection<? extends List<DisputeReportsRecord>> disputes) {
+        return disputes.stream()
                 .filter(reports -> currentStatus(reports) == Status.OPEN)
                 .flatMap(List::stream)
                 .filter(report -> hasStatus(report, Status.OPEN) && !report.getClosed())

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -172,16 +173,26 @@ public final class PaymentReads {
     }
 
     static PaymentBooks.ReadState readRequestState(DSLContext sql, PaymentsRecord payment) {
+        return readRequestStates(sql, List.of(payment))
+                .getOrDefault(PaymentTables.providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED);
+    }
+
+    /** Leaves out the payments that have no read request. */
+    static Map<Payment.ProviderRef, PaymentBooks.ReadState> readRequestStates(
+            DSLContext sql, List<PaymentsRecord> payments) {
         // Requesting a read raises read_version, so a payment with version 0 has no read request and needs no query.
-        Boolean overdue = payment.getReadVersion() == 0
-                ? null
-                : sql.fetchValue(
-                        READ_REQUESTS.OVERDUE,
-                        PaymentTables.isPayment(READ_REQUESTS, PaymentTables.providerRef(payment)));
-        if (overdue == null) {
-            return PaymentBooks.ReadState.NOT_NEEDED;
-        }
-        return overdue ? PaymentBooks.ReadState.OVERDUE : PaymentBooks.ReadState.AWAITED;
+        List<PaymentsRecord> requested =
+                payments.stream().filter(row -> row.getReadVersion() != 0).toList();
+        return requested.isEmpty()
+                ? Map.of()
+                : sql.selectFrom(READ_REQUESTS)
+                        .where(PaymentTables.isAnyPayment(READ_REQUESTS, requested))
+                        .fetchMap(
+                                row -> new Payment.ProviderRef(
+                                        row.getProvider(), row.getProviderAccount(), row.getProviderPaymentId()),
+                                row -> row.getOverdue()
+                                        ? PaymentBooks.ReadState.OVERDUE
+                                        : PaymentBooks.ReadState.AWAITED);
     }
 
     /** A read that is under way. {@code version}: the payment's read version at the claim. {@code leaseUntil}: when it is due again. */

@@ -151,6 +151,22 @@ public final class PaymentTables {
                 table, payment.provider(), payment.account(), payment.providerPaymentId());
     }
 
+    /** As {@link #isPayment(Table, Payment.ProviderRef)}, for at least one payment. */
+    public static Condition isAnyPayment(Table<?> table, List<PaymentsRecord> payments) {
+        Map<List<String>, List<String>> idsByAccount = payments.stream()
+                .collect(Collectors.groupingBy(
+                        payment -> List.of(payment.getProvider(), payment.getProviderAccount()),
+                        Collectors.mapping(PaymentsRecord::getProviderPaymentId, Collectors.toList())));
+        return DSL.or(idsByAccount.entrySet().stream()
+                .map(account -> DSL.condition(
+                        "{0}.provider = {1} AND {0}.provider_account = {2} AND {0}.provider_payment_id IN ({3})",
+                        table,
+                        account.getKey().getFirst(),
+                        account.getKey().getLast(),
+                        DSL.list(account.getValue().stream().map(DSL::val).toList())))
+                .toList());
+    }
+
     /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
     public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
@@ -286,6 +302,7 @@ public final class PaymentTables {
         List<LostPeriod> lostPeriods = sql.fetch(LOST_PERIODS)
                 .map(row -> new LostPeriod(
                         Objects.requireNonNullElse(row.getLostFrom(), Instant.EPOCH), row.getLostUntil()));
+        Map<Payment.ProviderRef, PaymentBooks.ReadState> reads = PaymentReads.readRequestStates(sql, payments);
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
@@ -295,7 +312,7 @@ public final class PaymentTables {
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()),
                                 lostPeriods,
-                                PaymentReads.readRequestState(sql, payment))));
+                                reads.getOrDefault(providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED))));
     }
 
     /** What the provider paid for this refund, as we last reported it to the caller, even if it came back since; null if none. */

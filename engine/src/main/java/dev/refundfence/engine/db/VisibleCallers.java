@@ -26,6 +26,11 @@ public final class VisibleCallers {
         VISIBLE_TO_THREAD.remove();
     }
 
+    /** The callers that this thread is limited to; null if it sees all. */
+    public static @Nullable Set<String> current() {
+        return VISIBLE_TO_THREAD.get();
+    }
+
     /** Whether this thread may see that caller's data. Null stands for data of no caller, which every limit hides. */
     public static boolean isVisible(@Nullable String caller) {
         Set<String> callers = VISIBLE_TO_THREAD.get();

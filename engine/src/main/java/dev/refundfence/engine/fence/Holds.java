@@ -25,6 +25,7 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -52,13 +53,21 @@ public final class Holds {
 
     /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-        return row.getApprovalRequired()
-                && !approvalDigest(row, payment).equals(row.getApprovedDigest())
-                && !sql.fetchExists(
+        return lacksApproval(
+                row,
+                payment,
+                digest -> sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
-                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment)),
-                        PaymentTables.IS_APPROVED_SEND);
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
+                        PaymentTables.IS_APPROVED_SEND));
+    }
+
+    /** {@code isApproved}: whether the refund has an approved proposal to send it with that {@link #approvalDigest}. */
+    public static boolean lacksApproval(RefundJobsRecord row, PaymentsRecord payment, Predicate<String> isApproved) {
+        return row.getApprovalRequired()
+                && !approvalDigest(row, payment).equals(row.getApprovedDigest())
+                && !isApproved.test(approvalDigest(row, payment));
     }
 
     /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */

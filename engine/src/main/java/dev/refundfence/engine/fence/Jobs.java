@@ -16,11 +16,14 @@ import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectReader;
@@ -40,6 +43,18 @@ public final class Jobs {
                 .CALLER
                 .eq(key.caller().value())
                 .and(REFUND_JOBS.OPERATION_KEY.eq(key.operationKey().value()));
+    }
+
+    /** Selects no refund if there is no key. */
+    public static Condition hasAnyKey(Collection<RefundKey> keys) {
+        Map<String, List<String>> byCaller = keys.stream()
+                .collect(Collectors.groupingBy(
+                        key -> key.caller().value(),
+                        Collectors.mapping(key -> key.operationKey().value(), Collectors.toList())));
+        return byCaller.entrySet().stream()
+                .map(own -> REFUND_JOBS.CALLER.eq(own.getKey()).and(REFUND_JOBS.OPERATION_KEY.in(own.getValue())))
+                .reduce(Condition::or)
+                .orElse(DSL.falseCondition());
     }
 
     public static @Nullable RefundJobsRecord find(DSLContext sql, RefundKey key) {

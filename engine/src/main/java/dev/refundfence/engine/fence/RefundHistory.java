@@ -86,6 +86,12 @@ public record RefundHistory(
         return RefundHistoryReader.read(sql, job, payment);
     }
 
+    /** As {@link #read}, for display, of one caller's refunds in their order. The statements do not grow with the number of refunds. */
+    public static List<RefundHistory> readAll(
+            DSLContext sql, List<RefundJobsRecord> jobs, Map<String, PaymentsRecord> paymentsById) {
+        return RefundHistoryReader.readAll(sql, jobs, paymentsById);
+    }
+
     RefundHistory with(List<Claim> newClaims, Evidence newEvidence) {
         return new RefundHistory(row, now, pauses, lostCommits, newClaims, newEvidence);
     }

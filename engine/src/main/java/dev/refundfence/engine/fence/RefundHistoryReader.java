@@ -35,6 +35,7 @@ import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
+import org.jooq.Table;
 
 /** The queries behind a {@link RefundHistory}, one for each of its parts. None takes a lock. */
 final class RefundHistoryReader {
@@ -55,7 +56,63 @@ final class RefundHistoryReader {
     static RefundHistory read(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
         // The clock comes before LostCommits, which tests whether this instance may still send. If it may, the time
         // that is recorded for a send lies within that permission.
-        Record controls = sql.select(
+        Record controls = controls(sql, job);
+        LostCommits lostCommits = LostCommits.read(sql, payment);
+        return new RefundHistory(
+                job,
+                controls.get(DatabaseClock.NOW),
+                pauses(job, controls, batchesOf(sql, List.of(job))),
+                lostCommits,
+                claims(sql, job),
+                evidence(sql, job));
+    }
+
+    static List<RefundHistory> readAll(
+            DSLContext sql, List<RefundJobsRecord> jobs, Map<String, PaymentsRecord> paymentsById) {
+        if (jobs.isEmpty()) {
+            return List.of();
+        }
+        List<Long> ids = jobs.stream().map(RefundJobsRecord::getId).toList();
+        Map<Long, Record> batches = batchesOf(sql, jobs);
+        Map<Long, List<RefundHistory.Claim>> claims = sql.selectFrom(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.in(ids))
+                .orderBy(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
+                .fetchGroups(REFUND_ATTEMPTS.JOB_ID, RefundHistoryReader::toClaim);
+        Map<Long, List<Record>> observations = observationsByRefund(sql, ids);
+        Map<String, Record> controlsByProvider = new HashMap<>();
+        Map<String, LostCommits> lostCommitsByProvider = new HashMap<>();
+        List<RefundHistory> histories = new ArrayList<>();
+        for (RefundJobsRecord job : jobs) {
+            PaymentsRecord payment = Objects.requireNonNull(paymentsById.get(job.getPaymentId()));
+            Record controls = controlsByProvider.computeIfAbsent(payment.getProvider(), first -> controls(sql, job));
+            LostCommits lostCommits = lostCommitsByProvider.computeIfAbsent(
+                    payment.getProvider(), first -> LostCommits.read(sql, payment));
+            histories.add(new RefundHistory(
+                    job,
+                    controls.get(DatabaseClock.NOW),
+                    pauses(job, controls, batches),
+                    lostCommits.forPaymentAtSameProvider(payment),
+                    claims.getOrDefault(job.getId(), List.of()),
+                    toEvidence(job, observations.getOrDefault(job.getId(), List.of()))));
+        }
+        return histories;
+    }
+
+    private static Map<Long, List<Record>> observationsByRefund(DSLContext sql, List<Long> refundIds) {
+        Table<?> about = ObservationLog.idsAboutAny(refundIds).asTable("about");
+        Field<Long> refundId = Objects.requireNonNull(about.field(PROVIDER_OBSERVATIONS.JOB_ID));
+        return sql.select(OBSERVATION_COLUMNS)
+                .select(UNREAD_EVIDENCE.SINCE, refundId)
+                .from(about.straightJoin(PROVIDER_OBSERVATIONS)
+                        .on(PROVIDER_OBSERVATIONS.ID.eq(about.field(PROVIDER_OBSERVATIONS.ID))))
+                .leftJoin(UNREAD_EVIDENCE)
+                .on(UNREAD_EVIDENCE.JOB_ID.eq(refundId), UNREAD_EVIDENCE.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
+                .orderBy(PROVIDER_OBSERVATIONS.ID)
+                .fetchGroups(refundId, row -> row);
+    }
+
+    private static Record controls(DSLContext sql, RefundJobsRecord job) {
+        return sql.select(
                         DatabaseClock.NOW,
                         PROVIDER_CONTROLS.SENDS_PAUSED,
                         PROVIDER_CONTROLS.PAUSE_REASON,
@@ -67,13 +124,23 @@ final class RefundHistoryReader {
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(PAYMENTS.PROVIDER))
                 .where(PaymentTables.isPayment(job.getCaller(), job.getPaymentId()))
                 .fetchSingle();
-        Instant now = controls.get(DatabaseClock.NOW);
-        LostCommits lostCommits = LostCommits.read(sql, payment);
-        return new RefundHistory(
-                job, now, pauses(sql, job, controls), lostCommits, claims(sql, job), evidence(sql, job));
     }
 
-    private static RefundHistory.Pauses pauses(DSLContext sql, RefundJobsRecord job, Record controls) {
+    private static Map<Long, Record> batchesOf(DSLContext sql, List<RefundJobsRecord> jobs) {
+        List<Long> ids = jobs.stream()
+                .map(RefundJobsRecord::getBatchId)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        return ids.isEmpty()
+                ? Map.of()
+                : sql.select(BATCHES.ID, BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
+                        .from(BATCHES)
+                        .where(BATCHES.ID.in(ids))
+                        .fetchMap(BATCHES.ID, row -> row);
+    }
+
+    private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls, Map<Long, Record> batches) {
         String pauseReason = Boolean.TRUE.equals(controls.get(PROVIDER_CONTROLS.SENDS_PAUSED))
                 ? Objects.requireNonNullElse(controls.get(PROVIDER_CONTROLS.PAUSE_REASON), "sends_paused")
                 : null;
@@ -86,10 +153,7 @@ final class RefundHistoryReader {
         }
         BatchGate gate = BatchGate.OPEN;
         if (job.getBatchId() != null) {
-            var batch = sql.select(BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
-                    .from(BATCHES)
-                    .where(BATCHES.ID.eq(job.getBatchId()))
-                    .fetchSingle();
+            Record batch = Objects.requireNonNull(batches.get(job.getBatchId()));
             gate = LowerCaseEnum.parse(BatchGate.class, batch.get(BatchGate.OF_BATCH));
             if (changedAt == null || changedAt.isBefore(batch.get(BATCHES.CHANGED_AT))) {
                 changedAt = batch.get(BATCHES.CHANGED_AT);
@@ -148,6 +212,10 @@ final class RefundHistoryReader {
                 .where(PROVIDER_OBSERVATIONS.ID.in(ids))
                 .orderBy(PROVIDER_OBSERVATIONS.ID)
                 .fetch();
+        return toEvidence(job, rows);
+    }
+
+    private static RefundHistory.Evidence toEvidence(RefundJobsRecord job, List<Record> rows) {
         List<Observation> all = new ArrayList<>();
         List<Observation> ofEarlierKeys = new ArrayList<>();
         Map<Observation, Instant> unread = new HashMap<>();

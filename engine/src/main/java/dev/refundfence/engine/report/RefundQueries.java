@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -9,8 +10,10 @@ import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.LowerCaseEnum;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
@@ -24,13 +27,16 @@ import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.ValidRefundRequest;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -79,6 +85,47 @@ public record RefundQueries(Transactions transactions) {
                 .from(REFUND_JOBS)
                 .where(Jobs.hasKey(key), VisibleCallers.condition(REFUND_JOBS.CALLER))
                 .fetchOne(RefundQueries::toRefundWithExtras));
+    }
+
+    /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
+    public Map<RefundKey, RefundWithExtras> findAll(Collection<RefundKey> keys) {
+        return transactions.read(sql -> selectRefund(sql)
+                .from(REFUND_JOBS)
+                .where(Jobs.hasAnyKey(keys), VisibleCallers.condition(REFUND_JOBS.CALLER))
+                .fetchMap(RefundQueries::toKey, RefundQueries::toRefundWithExtras));
+    }
+
+    /** A refund that waits for its approval. {@code requestedBy} is null if a caller has requested it, and no operator. */
+    public record HeldForApproval(
+            RefundWithExtras request, @Nullable String requestedBy, StoredPayment payment) {}
+
+    /** Those of the refunds that wait for an approval, by two statements. */
+    public Map<RefundKey, HeldForApproval> findHeldForApproval(Collection<RefundKey> keys) {
+        Condition chosen = Jobs.hasAnyKey(keys).and(VisibleCallers.condition(REFUND_JOBS.CALLER));
+        return transactions.read(sql -> {
+            List<Record> held = selectRefund(sql).from(REFUND_JOBS).where(chosen).fetch().stream()
+                    .filter(row -> new WaitsFor.Held(HoldReason.APPROVAL).equals(row.get(REFUND_JOBS.WAITS_FOR)))
+                    .toList();
+            Map<Long, StoredPayment> payments = sql.select(PAYMENTS.fields())
+                    .select(REFUND_JOBS.ID)
+                    .from(REFUND_JOBS
+                            .straightJoin(PAYMENTS)
+                            .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+                    .where(chosen)
+                    .fetchMap(REFUND_JOBS.ID, row -> StoredPayment.of(row.into(PAYMENTS)));
+            return held.stream()
+                    .collect(Collectors.toMap(
+                            RefundQueries::toKey,
+                            row -> new HeldForApproval(
+                                    toRefundWithExtras(row),
+                                    row.get(REFUND_JOBS.REQUESTED_BY),
+                                    Objects.requireNonNull(payments.get(row.get(REFUND_JOBS.ID))))));
+        });
+    }
+
+    private static RefundKey toKey(Record row) {
+        return new RefundKey(
+                new Caller(row.get(REFUND_JOBS.CALLER)), new OperationKey(row.get(REFUND_JOBS.OPERATION_KEY)));
     }
 
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {

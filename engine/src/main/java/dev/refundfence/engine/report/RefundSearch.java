@@ -34,7 +34,7 @@ public record RefundSearch(Transactions transactions) {
 
     // Selects the refunds that another system made, and that a caller has only told us of. Testing attempt = 0 first
     // spares most rows the subquery. With EXISTS in place of the count, the server may read all transitions.
-    private static final Condition IS_MADE_ELSEWHERE = REFUND_JOBS
+    static final Condition IS_MADE_ELSEWHERE = REFUND_JOBS
             .ATTEMPT
             .eq(0L)
             .and(DSL.field(DSL.selectCount()

@@ -27,7 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jooq.Field;
 import org.jooq.OrderField;
+import org.jooq.Record1;
 import org.jooq.Records;
+import org.jooq.Select;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +89,21 @@ public record WorkList(Transactions transactions) {
                 .orderBy(fields)
                 .limit(limit)
                 .offset(offset)
+                .fetchInto(OpenReview.class));
+    }
+
+    /** The longest waiting of a batch's refunds that are in manual review for this reason, and about which no decision awaits approval. */
+    public List<OpenReview> reviewsOfBatch(long batchId, String reason, int limit) {
+        Select<Record1<Long>> refunds = DSL.select(REFUND_JOBS.ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.CLOSED_AT.isNull())
+                .and(REFUND_JOBS.BATCH_STATUS.eq(WaitsFor.Review.PREFIX + reason))
+                .orderBy(REFUND_JOBS.ID)
+                .limit(WaitingRefunds.MAX_PER_GROUP);
+        return transactions.read(sql -> sql.selectFrom(Reviews.manualReviewsAmong(refunds))
+                .where(CAUSE.eq(reason))
+                .orderBy(SINCE, ID)
+                .limit(limit)
                 .fetchInto(OpenReview.class));
     }
 

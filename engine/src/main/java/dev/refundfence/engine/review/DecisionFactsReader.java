@@ -1,14 +1,11 @@
 package dev.refundfence.engine.review;
 
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
-import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
-import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.Cases;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.Outflows;
@@ -27,24 +24,30 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.RefundUnderReview;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.SendHistory;
-import dev.refundfence.engine.review.rules.StoredProposal;
-import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderContract;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jooq.Condition;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
-import org.jooq.Record1;
 import org.jspecify.annotations.Nullable;
 
 /** Loads everything that the rules of review decide on. It writes nothing, and its number of queries does not grow with a payment's past. */
@@ -62,29 +65,112 @@ final class DecisionFactsReader {
 
     /** The facts to decide on. The rows must have been read under the payment's lock. */
     DecisionFacts readLocked() {
-        return read(rows.lockPayment().allBooks());
+        return toFacts(rows.lockPayment().allBooks(), new RelatedRows(sql, List.of(rows)));
     }
 
-    /** The facts to display. They may contradict each other if the payment changes meanwhile. */
-    DecisionFacts readWithoutLock() {
-        return read(PaymentTables.readBooks(sql, payment));
+    /**
+     * The facts to display about one caller's refunds and payments, by as many statements for 500 as for one. They may contradict each
+     * other if a payment changes meanwhile. Leaves out the subjects that do not exist.
+     *
+     * @param suggestion the details that a form would be filled with; they may name a provider's refund, and nothing else
+     */
+    static List<Displayed> readWithoutLock(
+            DSLContext sql, Caller caller, List<Subject> subjects, Function<DecisionFacts, Details> suggestion) {
+        Map<Subject, SubjectRows> found = readRows(sql, caller, subjects);
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        Map<String, PaymentsRecord> payments = new HashMap<>();
+        found.values().forEach(rows -> payments.put(rows.payment().getPaymentId(), rows.payment()));
+        Map<String, PaymentBooks> books = PaymentTables.readBooks(sql, caller.value(), List.copyOf(payments.values()));
+        var related = new RelatedRows(sql, List.copyOf(found.values()));
+        Map<Subject, DecisionFacts> facts = new HashMap<>();
+        found.forEach((subject, rows) -> {
+            PaymentBooks own = Objects.requireNonNull(books.get(rows.payment().getPaymentId()));
+            facts.put(subject, new DecisionFactsReader(rows).toFacts(own, related));
+        });
+        Map<Subject, Details> suggested = new HashMap<>();
+        facts.forEach((subject, own) -> suggested.put(subject, suggestion.apply(own)));
+        Map<List<String>, OutflowsRecord> named = readProviderRefunds(sql, suggested.values());
+        List<Displayed> displayed = new ArrayList<>();
+        found.forEach((subject, rows) -> {
+            Details details = Objects.requireNonNull(suggested.get(subject));
+            String id = details.providerRefundId();
+            OutflowsRecord refund = id == null
+                    ? null
+                    : named.get(List.of(
+                            rows.refundRow().getProvider(), rows.refundRow().getProviderAccount(), id));
+            displayed.add(new Displayed(
+                    subject,
+                    Objects.requireNonNull(facts.get(subject)),
+                    new LoadedDetails(details, toProviderRefund(refund), null)));
+        });
+        return displayed;
     }
 
-    private DecisionFacts read(PaymentBooks books) {
+    record Displayed(Subject subject, DecisionFacts facts, LoadedDetails suggested) {}
+
+    /** By provider, account and the provider's id. */
+    private static Map<List<String>, OutflowsRecord> readProviderRefunds(DSLContext sql, Collection<Details> details) {
+        List<String> ids = details.stream()
+                .flatMap(each -> Stream.ofNullable(each.providerRefundId()))
+                .toList();
+        return ids.isEmpty()
+                ? Map.of()
+                : sql.selectFrom(OUTFLOWS.forceIndex("uk_outflows_once"))
+                        .where(OUTFLOWS.REFERENCE.in(ids), OUTFLOWS.KIND.eq(OutflowKind.REFUND))
+                        .fetchMap(
+                                row -> List.of(row.getProvider(), row.getProviderAccount(), row.getReference()),
+                                row -> row);
+    }
+
+    private static Map<Subject, SubjectRows> readRows(DSLContext sql, Caller caller, List<Subject> subjects) {
+        List<RefundKey> keys = new ArrayList<>();
+        Set<String> paymentIds = new HashSet<>();
+        for (Subject subject : subjects) {
+            switch (subject) {
+                case Subject.OfRefund refund -> keys.add(refund.key());
+                case Subject.OfPayment payment -> paymentIds.add(payment.paymentId());
+            }
+        }
+        List<RefundJobsRecord> refunds = keys.isEmpty() ? List.of() : sql.fetch(REFUND_JOBS, Jobs.hasAnyKey(keys));
+        refunds.forEach(refund -> paymentIds.add(refund.getPaymentId()));
+        Map<String, PaymentsRecord> payments = PaymentTables.findAll(sql, caller.value(), paymentIds).stream()
+                .collect(Collectors.toMap(PaymentsRecord::getPaymentId, payment -> payment));
+        Map<Subject, SubjectRows> found = new HashMap<>();
+        payments.forEach(
+                (id, payment) -> found.put(new Subject.OfPayment(caller, id), new SubjectRows(sql, payment, null)));
+        found.keySet().retainAll(Set.copyOf(subjects));
+        List<RefundJobsRecord> withPayment = refunds.stream()
+                .filter(refund -> payments.containsKey(refund.getPaymentId()))
+                .toList();
+        for (RefundHistory history : RefundHistory.readAll(sql, withPayment, payments)) {
+            RefundJobsRecord refund = history.row();
+            PaymentsRecord payment = Objects.requireNonNull(payments.get(refund.getPaymentId()));
+            found.put(new Subject.OfRefund(Jobs.key(refund)), new SubjectRows(sql, payment, history));
+        }
+        return found;
+    }
+
+    private DecisionFacts toFacts(PaymentBooks books, RelatedRows related) {
         RefundHistory job = rows.job();
-        StoredProposal newest = readNewestProposal(REVIEW_RESOLUTIONS.RESOLUTION.ne(Resolution.SEND));
+        List<DisputeReportsRecord> disputeReports = related.disputeReports(payment);
         return new DecisionFacts(
                 toPayment(job == null ? 0 : job.row().getAmountMinor()),
                 books,
-                readCases(),
-                readDisputes(),
+                toCases(related),
+                toDisputes(disputeReports),
                 new DecisionFacts.ChangeMarks(
                         payment.getReadVersion(),
-                        List.copyOf(DisputeReports.webhookDates(sql, payment)),
-                        job == null ? countOutflowWebhooks() : 0,
-                        job == null ? countDisputeLines() : 0),
-                job == null ? null : readRefund(job),
-                newest);
+                        disputeReports.stream()
+                                .map(DisputeReportsRecord::getEventAt)
+                                .filter(Objects::nonNull)
+                                .sorted()
+                                .toList(),
+                        job == null ? related.outflowWebhooks(payment) : 0,
+                        job == null ? related.disputeLines(payment) : 0),
+                job == null ? null : toRefund(job, related),
+                related.newestProposal(rows, row -> row.getResolution() != Resolution.SEND));
     }
 
     /** Loads what an operator's details name. */
@@ -99,9 +185,11 @@ final class DecisionFactsReader {
         return RefundsWithoutPayment.ofAnyAmount(sql, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
     }
 
-    private DecisionFacts.DisputeState readDisputes() {
+    private DecisionFacts.DisputeState toDisputes(List<DisputeReportsRecord> reports) {
+        Map<String, List<DisputeReportsRecord>> byDispute = reports.stream()
+                .collect(Collectors.groupingBy(DisputeReportsRecord::getDisputeId, TreeMap::new, Collectors.toList()));
         List<ReviewState.OpenDispute> open = payment.getDisputeOpen()
-                ? DisputeReports.openReports(sql, payment).stream()
+                ? DisputeReports.openReports(byDispute.values()).stream()
                         .map(report -> new ReviewState.OpenDispute(
                                 report.getDisputeId(), DisputeReports.amount(report), report.getReceivedAt()))
                         .toList()
@@ -119,24 +207,13 @@ final class DecisionFactsReader {
                 PaymentTables.toPayment(payment).query(requestedMinor, null, null));
     }
 
-    private List<DecisionFacts.Case> readCases() {
-        List<CasesRecord> cases = Cases.findAll(sql, payment);
-        List<Long> refundIds = cases.stream()
-                .map(CasesRecord::getJobId)
-                .filter(Objects::nonNull)
-                .toList();
-        Map<Long, String> operationKeys = refundIds.isEmpty()
-                ? Map.of()
-                : sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
-                        .from(REFUND_JOBS)
-                        .where(REFUND_JOBS.ID.in(refundIds))
-                        .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
-        return cases.stream()
+    private List<DecisionFacts.Case> toCases(RelatedRows related) {
+        return related.cases(payment).stream()
                 .map(row -> new DecisionFacts.Case(
                         new ReviewState.StoredCase(
                                 row.getId(),
                                 row.getReason(),
-                                row.getJobId() == null ? null : operationKeys.get(row.getJobId()),
+                                related.operationKey(row),
                                 row.getOutflowId(),
                                 row.getAmountMinor(),
                                 row.getOpenedAt(),
@@ -145,7 +222,7 @@ final class DecisionFactsReader {
                 .toList();
     }
 
-    private RefundUnderReview readRefund(RefundHistory history) {
+    private RefundUnderReview toRefund(RefundHistory history, RelatedRows related) {
         RefundJobsRecord row = history.row();
         return new RefundUnderReview(
                 row.getId(),
@@ -164,40 +241,28 @@ final class DecisionFactsReader {
                         .map(seen -> new RefundUnderReview.Report(seen.id(), seen.outcome(), seen.providerRefundId()))
                         .toList(),
                 !history.unread().isEmpty(),
-                readLastRefundedTotal(row.getId()),
-                readApproval(row));
+                related.lastRefundedTotal(row),
+                toApproval(row, related));
     }
 
-    private RefundUnderReview.@Nullable SeenTotal readLastRefundedTotal(long refundId) {
-        return sql.selectFrom(REFUND_ATTEMPTS)
-                .where(REFUND_ATTEMPTS.JOB_ID.eq(refundId), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
-                .orderBy(REFUND_ATTEMPTS.ATTEMPT.desc())
-                .limit(1)
-                .fetchOne(attempt ->
-                        new RefundUnderReview.SeenTotal(attempt.getRefundedMinor(), attempt.getPaymentRead()));
-    }
-
-    private RefundUnderReview.Approval readApproval(RefundJobsRecord row) {
+    private RefundUnderReview.Approval toApproval(RefundJobsRecord row, RelatedRows related) {
         boolean isAwaited = Waits.holdReason(row) == HoldReason.APPROVAL;
         return new RefundUnderReview.Approval(
                 Holds.approvalDigest(row, payment),
-                Holds.lacksApproval(sql, row, payment),
+                Holds.lacksApproval(row, payment, related.approvedDigests(row)::contains),
                 isAwaited,
-                isAwaited ? readNewestProposal(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.REQUESTED)) : null);
-    }
-
-    private @Nullable StoredProposal readNewestProposal(Condition condition) {
-        return sql.selectFrom(REVIEW_RESOLUTIONS)
-                .where(rows.resolutionsAboutSubject(), condition)
-                .orderBy(REVIEW_RESOLUTIONS.ID.desc())
-                .limit(1)
-                .fetchOne(row -> new ProposedResolution(row).snapshot());
+                isAwaited
+                        ? related.newestProposal(rows, proposal -> proposal.getStatus() == ProposalStatus.REQUESTED)
+                        : null);
     }
 
     private LoadedDetails.@Nullable ProviderRefund readProviderRefund(@Nullable String id) {
         RefundJobsRecord refund = rows.refundRow();
-        OutflowsRecord row =
-                id == null ? null : Outflows.findRefund(sql, refund.getProvider(), refund.getProviderAccount(), id);
+        return toProviderRefund(
+                id == null ? null : Outflows.findRefund(sql, refund.getProvider(), refund.getProviderAccount(), id));
+    }
+
+    private static LoadedDetails.@Nullable ProviderRefund toProviderRefund(@Nullable OutflowsRecord row) {
         return row == null
                 ? null
                 : new LoadedDetails.ProviderRefund(
@@ -222,24 +287,5 @@ final class DecisionFactsReader {
                 history.now(),
                 history.hasRetryableFailure(),
                 history.isAccountNoLongerConfigured());
-    }
-
-    private int countOutflowWebhooks() {
-        return sql.selectCount()
-                .from(OUTFLOWS)
-                .join(PROVIDER_OBSERVATIONS)
-                .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
-                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
-                .and(PROVIDER_OBSERVATIONS.KIND.eq(ReportSource.EVENT))
-                .fetchSingle(Record1::value1);
-    }
-
-    private int countDisputeLines() {
-        return sql.fetchCount(
-                OUTFLOWS.join(SETTLEMENT_LINES).on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE)),
-                Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()),
-                OUTFLOWS.KIND.eq(OutflowKind.DISPUTE));
     }
 }

@@ -6,15 +6,12 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentListener.Change;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.rules.BookingRules;
 import dev.refundfence.engine.review.rules.DecisionFacts;
@@ -32,8 +29,6 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Rejected;
 import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
@@ -44,11 +39,13 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -96,18 +93,32 @@ public final class Resolutions {
 
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable ReviewState reviewState(Subject subject) {
-        return transactions
-                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(this::readReviewState))
-                .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
-                .orElse(null);
+        return reviewStates(List.of(subject)).get(subject);
     }
 
-    private ReviewState readReviewState(SubjectRows rows) {
-        var reader = new DecisionFactsReader(rows);
-        DecisionFacts facts = reader.readWithoutLock();
+    /**
+     * As {@link #reviewState}, for a page of a list. The number of statements depends on the subjects' callers and providers, and not on
+     * the number of subjects. Leaves out those that do not exist.
+     */
+    public Map<Subject, ReviewState> reviewStates(Collection<? extends Subject> subjects) {
+        Map<Caller, List<Subject>> byCaller = subjects.stream()
+                .filter(subject -> VisibleCallers.isVisible(subject.caller().value()))
+                .collect(Collectors.groupingBy(Subject::caller));
+        return transactions.read(sql -> byCaller.entrySet().stream()
+                .flatMap(own ->
+                        DecisionFactsReader.readWithoutLock(sql, own.getKey(), own.getValue(), this::suggestedDetails)
+                                .stream())
+                .collect(Collectors.toMap(DecisionFactsReader.Displayed::subject, this::toReviewState)));
+    }
+
+    private Proposal.Details suggestedDetails(DecisionFacts facts) {
         ResolutionRules rules = rulesIfProviderKnown(facts);
-        return facts.reviewState(
-                rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
+        return rules == null ? Proposal.Details.NONE : rules.suggestedDetails();
+    }
+
+    private ReviewState toReviewState(DecisionFactsReader.Displayed shown) {
+        ResolutionRules rules = rulesIfProviderKnown(shown.facts());
+        return shown.facts().reviewState(rules == null ? List.of() : rules.choices(shown.suggested()));
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -413,15 +424,5 @@ public final class Resolutions {
         return refund == null
                 ? null
                 : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row(), refund.history()), read);
-    }
-
-    private static @Nullable SubjectRows readWithoutLock(DSLContext sql, Subject subject) {
-        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
-            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
-            return payment == null ? null : new SubjectRows(sql, payment, null);
-        }
-        RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
-        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
-        return row == null || payment == null ? null : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
     }
 }

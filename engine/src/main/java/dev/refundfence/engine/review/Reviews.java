@@ -158,6 +158,16 @@ public final class Reviews {
                         .where(REVIEW_RESOLUTIONS.JOB_ID.eq(refund.getId())));
     }
 
+    /** As {@link #oldestOpenReviews}, for those of these refunds that are in manual review. */
+    public static Table<?> manualReviewsAmong(Select<Record1<Long>> refunds) {
+        return openReviewsTable(
+                refunds,
+                Set.of(),
+                "ix_cases_open",
+                DSL.falseCondition(),
+                DSL.select(REVIEW_RESOLUTIONS.ID).from(REVIEW_RESOLUTIONS).where(DSL.falseCondition()));
+    }
+
     private static Table<?> openReviewsTable(
             Select<Record1<Long>> refunds,
             Set<WaitsFor> otherWaits,

@@ -184,11 +184,14 @@ public final class SettlementFiles {
             }
             transactions.write(sql -> recordProgress(sql, file.id(), linesDone, SETTLEMENT_FILES.COMPARED_AT.isNull()));
         });
-        transactions.write(sql -> sql.update(SETTLEMENT_FILES)
-                .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
-                .where(SETTLEMENT_FILES.ID.eq(file.id()))
-                .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
-                .execute());
+        transactions.write(sql -> {
+            OpenDifferences.countAgain(sql, file);
+            return sql.update(SETTLEMENT_FILES)
+                    .set(SETTLEMENT_FILES.COMPARED_AT, DatabaseClock.NOW)
+                    .where(SETTLEMENT_FILES.ID.eq(file.id()))
+                    .and(SETTLEMENT_FILES.COMPARED_AT.isNull())
+                    .execute();
+        });
     }
 
     private static int recordProgress(DSLContext sql, long fileId, long linesDone, Condition stepIsOpen) {

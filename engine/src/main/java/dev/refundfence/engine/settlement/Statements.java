@@ -160,6 +160,7 @@ public final class Statements {
                     .onDuplicateKeyIgnore()
                     .execute();
             if (inserted > 0) {
+                OpenDifferences.noteExplanation(sql, file);
                 String detail = String.join(
                         ", ", account.provider(), providerRefundId, seen.get().name());
                 OperatorActions.record(

@@ -134,6 +134,22 @@ public record LostCommits(
                 payment.getIdCorrectedAt());
     }
 
+    /** What {@link #read} would return for another payment at the same provider. */
+    public LostCommits forPaymentAtSameProvider(PaymentsRecord payment) {
+        return new LostCommits(
+                check,
+                awaitsAdoption,
+                epoch,
+                epochBeforeLoss,
+                webhookGapClosedEpoch,
+                webhookGapClosedAt,
+                lostFrom,
+                lostUntil,
+                cancelsLostUntil,
+                doubtUntil,
+                payment.getIdCorrectedAt());
+    }
+
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
     private static LossCheck lossCheck(Witnesses witnesses, long serverStart) {
         if (witnesses.hasUncheckedRestart(serverStart)) {

@@ -27,6 +27,7 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.PaymentQuery;
@@ -356,7 +357,8 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
-        assertThat(shop.reports.openRefundsByCause(id, "held_approval", 10)).containsExactly(key("a"));
+        assertThat(new WorkList(shop.store.transactions).find(key("a")).reason())
+                .isEqualTo("held_approval");
     }
 
     @ParameterizedTest
@@ -424,7 +426,8 @@ class BatchCheckTest {
 
         shop.runAndSend();
 
-        assertThat(shop.reports.openRefundsByCause(id, "held_disputed", 10)).containsExactly(key("line"));
+        assertThat(new WorkList(shop.store.transactions).find(key("line")).reason())
+                .isEqualTo("held_disputed");
     }
 
     @Test

@@ -196,6 +196,8 @@ class SchemaTest {
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
             old.asOwner("DROP TABLE waiting_files");
             old.asOwner("DROP TABLE commit_counters");
+            old.asOwner("DROP TABLE announced_entries");
+            old.asOwner("ALTER TABLE settlement_files DROP COLUMN open_differences, DROP COLUMN count_due_at");
             old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at, DROP COLUMN moves");
             old.asOwner("ALTER TABLE heartbeats DROP COLUMN server, DROP COLUMN written_off_at");
             old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");

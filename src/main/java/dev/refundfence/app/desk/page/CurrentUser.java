@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -150,9 +151,12 @@ public record CurrentUser(String name, List<String> roles, ZoneId zone, Instant 
         return "/desk/payment?caller=" + encode(caller) + "&id=" + encode(paymentId);
     }
 
-    /** The page of the inbox entry's refund, or of its payment if the entry is about no refund. */
+    /** The page on which the inbox entry is dealt with: that of its approval, of its refund, or of its payment. */
     public String inboxItemLink(OpenReview item) {
         String key = item.operationKey();
+        if (key != null && item.cause().equals(Reviews.HELD_APPROVAL)) {
+            return "/desk/approval?caller=" + encode(item.caller()) + "&key=" + encode(key);
+        }
         return key == null ? paymentLink(item.caller(), item.paymentId()) : refundLink(item.caller(), key);
     }
 

@@ -140,6 +140,13 @@ public final class RefundViewModels {
                 : null;
     }
 
+    /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
+    public List<RefundDetails.Refund> findAll(List<RefundKey> keys) {
+        return refunds.findAll(keys).values().stream()
+                .map(RefundQueries.RefundWithExtras::refund)
+                .toList();
+    }
+
     /** The address of the refund's payment in the provider's dashboard; null if none is known. */
     public @Nullable String dashboardUrl(RefundViewModel view) {
         String name = view.refund().provider();

@@ -3,37 +3,22 @@ package dev.refundfence.app.desk.review;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
-import dev.refundfence.app.desk.page.Labels;
-import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
+import dev.refundfence.app.desk.review.HeldRefunds.ShownProposal;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
-import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.books.Payments;
-import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
-import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.rules.OtherMoney;
-import dev.refundfence.engine.review.rules.ReviewState;
-import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.http.ProblemException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -43,102 +28,24 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /**
- * The Approvals pages, where a second operator approves or rejects refunds that may not be sent to the provider without an approval. Such a
- * refund is stored with a proposal to send it, and these pages approve or reject that proposal through {@link ReviewService}.
+ * Lets a second operator approve or reject refunds that may not be sent to the provider without an approval, one on its page or many in the
+ * inbox. Such a refund is stored with a proposal to send it, which is approved or rejected through {@link ReviewService}.
  */
 @Controller
 class ApprovalController {
 
-    private static final String LIST_PATH = "/desk/approvals";
-    private static final int PAGE_SIZE = 50;
+    private static final String LIST_PATH = "/desk?cause=" + Reviews.HELD_APPROVAL;
+    private static final int PAGE_SIZE = InboxController.PAGE_SIZE;
     private static final int MAX_OTHER_REFUNDS = 10;
 
     private final ReviewService reviewService;
-    private final WorkList workList;
     private final RefundQueries refunds;
-    private final Payments payments;
-    private final Resolutions resolutions;
+    private final HeldRefunds heldRefunds;
 
-    ApprovalController(
-            ReviewService reviewService,
-            WorkList workList,
-            RefundQueries refunds,
-            Payments payments,
-            Resolutions resolutions) {
+    ApprovalController(ReviewService reviewService, RefundQueries refunds, HeldRefunds heldRefunds) {
         this.reviewService = reviewService;
-        this.workList = workList;
         this.refunds = refunds;
-        this.payments = payments;
-        this.resolutions = resolutions;
-    }
-
-    /**
-     * A refund that awaits its approval.
-     *
-     * @param reason the requester's free text; null if none
-     * @param sentFields the provider fields and metadata that go to the provider
-     * @param requestedBy the operator who requested the refund; null if a calling service did
-     * @param other the payment's other refunds, ours and those made elsewhere, shown as a warning that this one may be a duplicate
-     */
-    record HeldRefund(
-            RefundDetails.Refund refund,
-            @Nullable String reason,
-            Map<String, Object> sentFields,
-            @Nullable String requestedBy,
-            StoredPayment stored,
-            OtherMoney other,
-            ShownProposal seen) {}
-
-    /**
-     * The proposal to send a refund, as a page has shown it. {@code effect} identifies what an approval would do. The form sends it back,
-     * and the approval is refused if the effect has changed since.
-     */
-    record ShownProposal(String caller, String key, long proposal, String effect) {
-
-        /** Parses {@link #value}. A malformed text gives the proposal id 0, which does not exist and so is refused. */
-        static ShownProposal parse(String value) {
-            String[] parts = (value + "///").split("/", -1);
-            return new ShownProposal(
-                    parts[0], parts[1], parts[2].matches("\\d{1,18}") ? Long.parseLong(parts[2]) : 0, parts[3]);
-        }
-
-        public String value() {
-            return caller + "/" + key + "/" + proposal + "/" + effect;
-        }
-    }
-
-    @GetMapping(LIST_PATH)
-    @PreAuthorize("hasRole('VIEWER')")
-    @CallerScoped
-    String list(@RequestParam Map<String, String> given, CurrentUser user, Model model) {
-        ListFilters query = ListFilters.of(given, List.of("after"));
-        List<OpenReview> found = workList.awaitingDecision(Reviews.HELD_APPROVAL, null, query.after(), PAGE_SIZE + 1);
-        List<HeldRefund> waiting = found.stream()
-                .limit(PAGE_SIZE)
-                .flatMap(item -> Stream.ofNullable(
-                        findRefundAwaitingApproval(RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))))
-                .toList();
-        List<HeldRefund> requestedByOthers =
-                waiting.stream().filter(refund -> !isRequestedBy(refund, user)).toList();
-        List<HeldRefund> withoutWarning = requestedByOthers.stream()
-                .filter(refund -> refund.other().equals(OtherMoney.NONE))
-                .toList();
-        model.addAttribute("waiting", waiting)
-                .addAttribute("others", requestedByOthers)
-                .addAttribute("plain", withoutWarning)
-                .addAttribute(
-                        "sums",
-                        user.sums(withoutWarning.stream()
-                                .map(HeldRefund::refund)
-                                .map(refund -> new Money(refund.amountMinor(), refund.currency()))
-                                .toList()));
-        if (found.size() > PAGE_SIZE) {
-            OpenReview last = found.get(PAGE_SIZE - 1);
-            model.addAttribute(
-                    "later",
-                    query.withCursor(new PageCursor(last.since(), last.id())).toUrl(LIST_PATH));
-        }
-        return "approvals";
+        this.heldRefunds = heldRefunds;
     }
 
     @GetMapping("/desk/approval")
@@ -151,13 +58,14 @@ class ApprovalController {
             Model model,
             RedirectAttributes redirect) {
         RefundKey refund = RefundViewModels.parseKey(caller, key);
-        HeldRefund waiting = findRefundAwaitingApproval(refund);
+        HeldRefund waiting =
+                heldRefunds.find(List.of(refund)).stream().findAny().orElse(null);
         if (waiting == null) {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
         }
         model.addAttribute("it", waiting)
-                .addAttribute("own", isRequestedBy(waiting, user))
+                .addAttribute("own", waiting.isRequestedBy(user))
                 .addAttribute(
                         "earlier",
                         refunds
@@ -172,35 +80,7 @@ class ApprovalController {
         return "approval";
     }
 
-    /** Null unless the refund is held for an approval. */
-    private @Nullable HeldRefund findRefundAwaitingApproval(RefundKey key) {
-        // Read the proposal before the details that the page shows. If the refund changes in between, the form carries
-        // the outdated effect and the approval is refused, so nobody approves facts that the page did not show.
-        ReviewState reviewState = resolutions.reviewState(new Subject.OfRefund(key));
-        RefundDetails details = refunds.details(key);
-        if (reviewState == null
-                || reviewState.proposal() == null
-                || details == null
-                || !HoldReason.APPROVAL.word().equals(details.hold())) {
-            return null;
-        }
-        RefundDetails.Refund refund = details.refund();
-        RefundQueries.RefundWithExtras request = Objects.requireNonNull(refunds.find(key));
-        return new HeldRefund(
-                refund,
-                request.extras().reason(),
-                request.sentFields(),
-                details.requestedBy(),
-                payments.find(key.caller(), refund.paymentId()).orElseThrow(),
-                reviewState.otherMoney(),
-                new ShownProposal(
-                        refund.caller(),
-                        refund.operationKey(),
-                        reviewState.proposal(),
-                        Objects.requireNonNull(reviewState.effect())));
-    }
-
-    @PostMapping(LIST_PATH + "/approve")
+    @PostMapping("/desk/approvals/approve")
     @PreAuthorize("hasRole('APPROVER')")
     @CallerScoped
     String approve(HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
@@ -208,7 +88,7 @@ class ApprovalController {
                 form, true, user, redirect, seen -> reviewService.approve(seen.proposal(), seen.effect(), user.name()));
     }
 
-    @PostMapping(LIST_PATH + "/reject")
+    @PostMapping("/desk/approvals/reject")
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     String reject(@RequestParam String reason, HttpServletRequest form, CurrentUser user, RedirectAttributes redirect) {
@@ -254,9 +134,5 @@ class ApprovalController {
         }
         redirect.addFlashAttribute(Notice.ATTRIBUTE, new Notice(refusals.isEmpty(), parts));
         return "redirect:" + next;
-    }
-
-    private static boolean isRequestedBy(HeldRefund refund, CurrentUser user) {
-        return user.name().equalsIgnoreCase(refund.requestedBy());
     }
 }

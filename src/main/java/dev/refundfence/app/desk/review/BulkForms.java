@@ -4,13 +4,10 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
-import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -63,19 +60,12 @@ public final class BulkForms {
             ReviewReason.PENDING_TOO_LONG.word());
 
     private final WorkList workList;
-    private final RefundViewModels views;
+    private final ReviewService service;
     private final Reviews reviews;
     private final UndeliveredEvents events;
-    private final BatchReports batches;
 
-    BulkForms(
-            WorkList workList,
-            RefundViewModels views,
-            Reviews reviews,
-            UndeliveredEvents events,
-            BatchReports batches) {
-        this.batches = batches;
-        this.views = views;
+    BulkForms(WorkList workList, ReviewService service, Reviews reviews, UndeliveredEvents events) {
+        this.service = service;
         this.workList = workList;
         this.reviews = reviews;
         this.events = events;
@@ -212,11 +202,7 @@ public final class BulkForms {
         if (!canBeDecidedInBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        Map<Subject, ReviewState> reviewStates = new HashMap<>();
-        inboxEntries(cause, batch)
-                .forEach(item -> reviewStates.put(
-                        item.subject(),
-                        views.reviewState(RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))));
+        Map<Subject, ReviewState> reviewStates = service.reviewStates(inboxEntries(cause, batch));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
         // row carries the older version and the decision is refused, so nobody decides on facts that the page did not
         // show.
@@ -245,6 +231,7 @@ public final class BulkForms {
     private List<Row> awaitingApprovalRows(CurrentUser user) {
         Map<Long, OpenReview> items = new HashMap<>();
         inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        Map<Subject, ReviewState> reviewStates = service.reviewStates(List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean needsOwnPage = !LowerCaseEnum.parse(Resolution.class, proposal.resolution())
@@ -267,19 +254,24 @@ public final class BulkForms {
                     proposal.reason(),
                     proposal.evidence());
             rows.add(row(
-                    value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
+                    value,
+                    item,
+                    detail,
+                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, reviewStates),
+                    user));
         }
         return rows;
     }
 
-    private String approverWarning(OpenReview item) {
+    private static String approverWarning(OpenReview item, Map<Subject, ReviewState> reviewStates) {
         if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
         // An entry about a whole payment concerns money that has already left it, so it always gets the warning about
         // other refunds.
-        return item.subject() instanceof Subject.OfRefund(RefundKey key)
-                ? otherRefundsWarning(views.reviewState(key))
+        ReviewState state = reviewStates.get(item.subject());
+        return item.subject() instanceof Subject.OfRefund && state != null
+                ? otherRefundsWarning(state)
                 : message("many.other_refunds");
     }
 
@@ -305,18 +297,8 @@ public final class BulkForms {
         return workList.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
-    // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval.
-    // They are still in review, but the inbox lists them under the cause "proposed".
     private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
-        return batch == null
-                ? inboxEntries(cause)
-                : batches
-                        .openRefundsByCause(batch, WaitsFor.Review.PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
-                        .stream()
-                        .flatMap(key -> Stream.ofNullable(workList.find(key)))
-                        .filter(item -> item.cause().equals(cause))
-                        .limit(MAX_ROWS)
-                        .toList();
+        return batch == null ? inboxEntries(cause) : workList.reviewsOfBatch(batch, cause, MAX_ROWS);
     }
 
     private static Row row(String value, OpenReview item, String detail, String warning, CurrentUser user) {

@@ -282,9 +282,16 @@ class DecideTogetherController {
     }
 
     private ModelAndView resultsPage(List<Result> results) {
+        Map<List<String>, Refund> refunds = views
+                .findAll(results.stream()
+                        .filter(result -> Caller.isValid(result.caller()) && OperationKey.isValid(result.key()))
+                        .map(result -> RefundViewModels.parseKey(result.caller(), result.key()))
+                        .toList())
+                .stream()
+                .collect(Collectors.toMap(refund -> List.of(refund.caller(), refund.operationKey()), refund -> refund));
         List<ResultRow> lines = results.stream()
                 .sorted(Comparator.comparing(Result::saved))
-                .map(result -> new ResultRow(result, views.find(result.caller(), result.key())))
+                .map(result -> new ResultRow(result, refunds.get(List.of(result.caller(), result.key()))))
                 .toList();
         Map<String, Long> counts = lines.stream()
                 .flatMap(line -> Stream.ofNullable(line.refund()))

@@ -3,18 +3,20 @@ package dev.refundfence.app.desk.review;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundPageController;
+import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.operator.CallerScoped;
-import dev.refundfence.engine.batch.Batch;
-import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.RefundsOfDay;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.review.rules.OtherMoney;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -33,19 +35,22 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 public class InboxController {
 
-    private static final int PAGE_SIZE = 50;
-    private static final int MAX_BATCHES = 100;
+    static final int PAGE_SIZE = 50;
 
+    private final Inbox inbox;
     private final WorkList workList;
     private final Reviews reviews;
-    private final BacklogCounts backlog;
-    private final Batches batches;
+    private final HeldRefunds heldRefunds;
+    private final MenuCount menuCount;
+    private final RefundsOfDay refundsOfDay;
 
-    InboxController(WorkList workList, Reviews reviews, BacklogCounts backlog, Batches batches) {
-        this.batches = batches;
+    InboxController(Inbox inbox, WorkList workList, Reviews reviews, HeldRefunds heldRefunds, MenuCount menuCount) {
+        this.inbox = inbox;
         this.workList = workList;
         this.reviews = reviews;
-        this.backlog = backlog;
+        this.heldRefunds = heldRefunds;
+        this.menuCount = menuCount;
+        this.refundsOfDay = new RefundsOfDay(workList.transactions());
     }
 
     /**
@@ -64,7 +69,9 @@ public class InboxController {
             @RequestParam(defaultValue = "0") int from,
             CurrentUser user,
             Model model) {
-        List<Total> totals = workList.totals();
+        Inbox.Summary summary = inbox.read();
+        menuCount.remember(summary.count());
+        List<Total> totals = summary.totals();
         List<CauseGroup> groups = groupByCause(totals, user);
         List<Total> chosen = totals.stream()
                 .filter(total -> cause.isEmpty() || total.cause().equals(cause))
@@ -76,10 +83,7 @@ public class InboxController {
                 .map(OpenReview::awaitingApproval)
                 .filter(Objects::nonNull)
                 .toList();
-        // The alerts count all callers' refunds, so an operator who is limited to some callers gets none.
-        BacklogCounts.Alerts alerts =
-                user.isLimited() ? new BacklogCounts.Alerts(Map.of(), 0, 0, 0, List.of()) : backlog.alerts();
-        Map<String, List<LowBalance>> lowBalances = alerts.lowBalances().stream()
+        Map<String, List<LowBalance>> lowBalances = summary.lowBalances().stream()
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 
         model.addAttribute("items", items)
@@ -90,14 +94,10 @@ public class InboxController {
                                 .map(Reviews.ProposalSummary::id)
                                 .collect(Collectors.toSet()))
                 .addAttribute("groups", groups)
-                .addAttribute("alerts", alerts)
+                .addAttribute("tasks", cause.isEmpty() && first == 0 ? summary.tasks() : List.of())
+                .addAttribute("all", summary.count())
                 .addAttribute("lowBalances", lowBalances)
-                .addAttribute(
-                        "batches",
-                        batches.listOpen(MAX_BATCHES).stream()
-                                .filter(InboxController::needsOperator)
-                                .toList())
-                .addAttribute("batchesWithUnpaidLines", batches.listWithUnhandledLines(MAX_BATCHES))
+                .addAttribute("today", cause.isEmpty() ? new Today(refundsOfDay, user) : null)
                 .addAttribute("cause", cause)
                 .addAttribute("order", order.name())
                 .addAttribute("count", count)
@@ -105,8 +105,31 @@ public class InboxController {
                 .addAttribute("sums", sums(chosen, user))
                 .addAttribute("from", first)
                 .addAttribute("size", PAGE_SIZE)
-                .addAttribute("poll", "/desk/news?seen=" + totals.hashCode());
+                .addAttribute("poll", "/desk/news?seen=" + summary.version());
+        if (cause.equals(Reviews.HELD_APPROVAL) && !items.isEmpty()) {
+            addApprovalForm(items, user, model);
+        }
         return "inbox";
+    }
+
+    private void addApprovalForm(List<OpenReview> items, CurrentUser user, Model model) {
+        List<HeldRefund> waiting = heldRefunds.find(items.stream()
+                .map(item -> RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))
+                .toList());
+        List<HeldRefund> requestedByOthers =
+                waiting.stream().filter(refund -> !refund.isRequestedBy(user)).toList();
+        List<HeldRefund> withoutWarning = requestedByOthers.stream()
+                .filter(refund -> refund.other().equals(OtherMoney.NONE))
+                .toList();
+        model.addAttribute("waiting", waiting)
+                .addAttribute("others", requestedByOthers)
+                .addAttribute("plain", withoutWarning)
+                .addAttribute(
+                        "plainSums",
+                        user.sums(withoutWarning.stream()
+                                .map(HeldRefund::refund)
+                                .map(refund -> new Money(refund.amountMinor(), refund.currency()))
+                                .toList()));
     }
 
     @GetMapping("/desk/news")
@@ -114,7 +137,7 @@ public class InboxController {
     @CallerScoped
     ModelAndView answerPoll(@RequestParam int seen) {
         return RefundPageController.changeNoticeOrNoContent(
-                workList.totals().hashCode() != seen, message("inbox.changed"), "/desk");
+                inbox.read().version() != seen, message("inbox.changed"), "/desk");
     }
 
     private static List<CauseGroup> groupByCause(List<Total> totals, CurrentUser user) {
@@ -137,7 +160,7 @@ public class InboxController {
      */
     public static @Nullable String decideTogetherUrl(String cause, @Nullable Long batch, CurrentUser user) {
         if (cause.equals(Reviews.HELD_APPROVAL)) {
-            return user.hasRole("approver") ? "/desk/approvals" : null;
+            return user.hasRole("approver") ? "/desk?cause=" + cause : null;
         }
         if (cause.equals(WorkList.LOW_BALANCE) || cause.equals(WorkList.SELLER_BALANCE_LOW)) {
             return user.hasRole("approver") ? "/desk/providers" : null;
@@ -149,9 +172,5 @@ public class InboxController {
 
     private static String sums(List<Total> totals, CurrentUser user) {
         return user.sums(totals, Total::currency, total -> total.minor().toBigIntegerExact());
-    }
-
-    private static boolean needsOperator(Batch batch) {
-        return batch.pause() != null || (batch.state() == BatchState.CHECKED && batch.needsApproval());
     }
 }

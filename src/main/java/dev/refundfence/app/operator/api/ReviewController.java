@@ -15,6 +15,7 @@ import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.review.Orphans.Orphan;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,22 +97,20 @@ class ReviewController {
         // A decision is refused unless it quotes the item's current version. So read the versions first and the list
         // again afterwards: a version newer than the listed facts would let an operator decide on a change that they
         // have not seen.
-        Map<Subject, String> versions = new HashMap<>();
-        workList.awaitingDecision(reason, provider, after, pageSize)
-                .forEach(review -> versions.computeIfAbsent(review.subject(), this::currentVersion));
+        Map<Subject, ReviewState> states =
+                new HashMap<>(service.reviewStates(workList.awaitingDecision(reason, provider, after, pageSize)));
         OperatorPage<OpenReview> page = OperatorPage.of(
                 workList.awaitingDecision(reason, provider, after, pageSize),
                 pageSize,
                 last -> new PageCursor(last.since(), last.id()).text());
+        states.putAll(service.reviewStates(page.items().stream()
+                .filter(review -> !states.containsKey(review.subject()))
+                .toList()));
         List<ListedReview> items = page.items().stream()
-                .map(review ->
-                        new ListedReview(review, versions.computeIfAbsent(review.subject(), this::currentVersion)))
+                .flatMap(review -> Stream.ofNullable(states.get(review.subject()))
+                        .map(state -> new ListedReview(review, state.version())))
                 .toList();
         return new OperatorPage<>(items, page.nextCursor());
-    }
-
-    private String currentVersion(Subject subject) {
-        return service.reviewStateOrThrow(subject).version();
     }
 
     /** Shows everything about a refund. A provider's payload is cut after 4,000 characters. */

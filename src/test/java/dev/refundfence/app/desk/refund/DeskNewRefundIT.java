@@ -2,7 +2,6 @@ package dev.refundfence.app.desk.refund;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
@@ -10,11 +9,9 @@ import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.app.support.TestSql;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.util.Map;
 import java.util.UUID;
@@ -23,7 +20,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Asking for refunds at the desk, and a second person's approval, in a real browser. */
 @EndToEndTest
@@ -66,15 +62,6 @@ class DeskNewRefundIT {
                 .request()
                 .post(stack.applicationUrl() + path, RequestOptions.create().setForm(form))
                 .text();
-    }
-
-    /** The cursor behind every refund that exists now. Other tests may have left refunds that wait. */
-    private static String cursorOfNow() {
-        SchemaAccess access = stack.applicationSchema();
-        return TestSql.client(new DriverManagerDataSource(access.url(), access.user(), access.password()))
-                .sql("SELECT CONCAT(TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)), '-0')")
-                .query(String.class)
-                .single();
     }
 
     @Test
@@ -132,7 +119,7 @@ class DeskNewRefundIT {
     @Test
     void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
         shop.capture("order-8002", 10_000, "EUR");
-        String waiting = "/desk/approvals?after=" + cursorOfNow();
+        String waiting = "/desk?cause=held_approval";
         String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
         assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
 
@@ -142,12 +129,13 @@ class DeskNewRefundIT {
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
         assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");
-        assertThat(bob.open(waiting).text())
-                .contains("€40.00 Same as another refund")
-                .doesNotContain("Approve all");
+        assertThat(bob.open(waiting).text()).contains("€40.00 Same as another refund");
+        assertThat(bob.page.locator("[name=listed][value^='gallery/']").count())
+                .as("in “Approve all”")
+                .isZero();
 
         // Other tests of the shared stack wait until no refund is open.
-        bob.page.getByRole(AriaRole.CHECKBOX).all().forEach(box -> box.press("Space"));
+        bob.page.locator("tr:has-text('order-8002') [type=checkbox]").all().forEach(box -> box.press("Space"));
         assertThat(bob.type("Reason for rejecting", "a trick")
                         .press("Reject the ticked")
                         .text())

@@ -140,7 +140,7 @@ class DecisionPagesTest {
                         .text())
                 .contains("Payment by another way is not approved: €90.00")
                 .doesNotContain("Approve:");
-        assertThat(ann.open("/desk").text()).contains(entry + " · shop · Ledger · yours");
+        assertThat(ann.open("/desk").text()).contains("Order " + desk.payment(refund) + " · shop · Ledger · yours");
         assertThat(bob.open("/desk").select("a").eachAttr("href")).contains(page);
         assertThat(bob.open("/desk/many?cause=proposed").text()).containsPattern(entry + " .*Open it to approve it");
         Page difference = bob.open(page).send(APPROVE);

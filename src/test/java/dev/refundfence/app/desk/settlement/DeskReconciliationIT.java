@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.settlement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
@@ -12,6 +13,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
+import dev.refundfence.services.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +50,10 @@ class DeskReconciliationIT {
                 + line(refund("closing2"), "-51.00")
                 + line("re_9Zk4", "-20.00");
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
-            ann.logIn(STACK.operators().first()).follow("Reconciliation");
+            ann.logIn(STACK.operators().first()).takeClicks();
 
-            upload(ann, report).assertAccessible().picture("closing");
+            int clicks = clicksToUpload(ann.follow("Reconciliation"), report);
+            ann.assertAccessible().picture("closing");
 
             assertThat(ann.text())
                     .contains("2 differences are open.", "EUR €86.00 3 refunds", "Another amount 1 open", "closing2")
@@ -58,12 +61,24 @@ class DeskReconciliationIT {
                             "€51.00 €15.00 Refunded",
                             "In the file, not in our records 1 open",
                             "re_9Zk4 of payment pi_unknown · line 4");
+            Locator entry = ann.page.locator(".work a[href$='" + ann.page.url().replaceFirst(".*/", "") + "']");
+            Waits.awaitUntil(() -> "the file is in the inbox", () -> {
+                ann.open("/desk");
+                return entry.count() == 1;
+            });
+            assertThat(entry.innerText()).contains("payout.csv has 2 open differences");
+            ann.activate(entry);
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
+            ann.takeClicks();
             ann.toggle("closing2").toggle("re_9Zk4").press("Explain the ticked ones");
+            System.out.printf(
+                    "Errand 'close a day', with two differences: %d clicks, 1 person%n", clicks + ann.takeClicks());
             assertThat(ann.text())
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
+            ann.open("/desk");
+            assertThat(entry.count()).isZero();
             assertThat(ann.follow("Reconciliation").assertAccessible().text()).contains("payout.csv Stripe");
             assertThat(ann.open("/desk/refund?caller=" + CALLER + "&key=closing2")
                             .text())
@@ -101,15 +116,21 @@ class DeskReconciliationIT {
     }
 
     private DeskBrowser upload(DeskBrowser desk, String report) throws IOException {
+        clicksToUpload(desk, report);
+        return desk;
+    }
+
+    /** Uploads the report. Choosing the file counts as a click, and waiting for the comparison does not. */
+    private int clicksToUpload(DeskBrowser desk, String report) throws IOException {
         desk.select("Provider", "stripe")
                 .page
                 .getByLabel("Settlement file")
                 .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
-        desk.press("Compare with our records");
+        int clicks = desk.press("Compare with our records").takeClicks() + 1;
         while (desk.text().contains("This goes on if you leave the page")) {
             desk.follow("Look again");
         }
-        return desk;
+        return clicks;
     }
 
     /** Returns Stripe's id of a booked refund of 15.00 EUR. */

@@ -11,9 +11,11 @@ import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
 import dev.refundfence.provider.Reply;
+import java.util.List;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Record1;
+import org.jooq.Record2;
 import org.jooq.Select;
 import org.jooq.Table;
 import org.jooq.impl.DSL;
@@ -103,6 +105,16 @@ public final class ObservationLog {
                 .unionAll(DSL.select(OBSERVATION_MATCHES.OBSERVATION_ID)
                         .from(OBSERVATION_MATCHES)
                         .where(OBSERVATION_MATCHES.JOB_ID.eq(jobId)));
+    }
+
+    /** As {@link #idsAbout}, for several refunds. The columns are {@code id} and {@code job_id}. */
+    public static Select<Record2<Long, Long>> idsAboutAny(List<Long> jobIds) {
+        return DSL.select(PROVIDER_OBSERVATIONS.ID, PROVIDER_OBSERVATIONS.JOB_ID)
+                .from(PROVIDER_OBSERVATIONS)
+                .where(PROVIDER_OBSERVATIONS.JOB_ID.in(jobIds))
+                .union(DSL.select(OBSERVATION_MATCHES.OBSERVATION_ID, OBSERVATION_MATCHES.JOB_ID)
+                        .from(OBSERVATION_MATCHES)
+                        .where(OBSERVATION_MATCHES.JOB_ID.in(jobIds)));
     }
 
     /** Selects the observations of {@link #idsAbout}. */

@@ -1,0 +1,180 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.schema.Tables.CASES;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
+import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
+import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
+
+import dev.refundfence.engine.books.DisputeReports;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.review.rules.RefundUnderReview;
+import dev.refundfence.engine.review.rules.StoredProposal;
+import dev.refundfence.engine.schema.tables.records.CasesRecord;
+import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ReportSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows of other tables that {@link DecisionFactsReader} needs about some refunds and payments of one caller. Each table is read with
+ * one statement, so a list of 500 reviews takes as many statements as one review.
+ */
+final class RelatedRows {
+
+    private final Map<String, List<CasesRecord>> casesByPayment;
+    private final Map<Long, String> operationKeysOfCases;
+    private final Map<Payment.ProviderRef, List<DisputeReportsRecord>> disputeReports;
+    private final Map<String, List<ReviewResolutionsRecord>> resolutionsByPayment;
+    private final Map<Long, List<String>> approvedDigests;
+    private final Map<Long, List<RefundUnderReview.SeenTotal>> refundedTotals;
+    private final Map<String, Integer> outflowWebhooks;
+    private final Map<String, Integer> disputeLines;
+
+    /** {@code subjects}: at least one, and all of one caller. */
+    RelatedRows(DSLContext sql, List<SubjectRows> subjects) {
+        String caller = subjects.getFirst().payment().getCaller();
+        List<String> paymentIds = paymentIds(subjects.stream());
+        List<String> paymentsAsSubjects = paymentIds(subjects.stream().filter(subject -> subject.job() == null));
+        List<RefundJobsRecord> refunds = subjects.stream()
+                .filter(subject -> subject.job() != null)
+                .map(SubjectRows::refundRow)
+                .toList();
+        List<Long> refundIds = refunds.stream().map(RefundJobsRecord::getId).toList();
+
+        List<CasesRecord> cases = sql.fetch(
+                        CASES.forceIndex("uk_cases_once"), CASES.CALLER.eq(caller), CASES.PAYMENT_ID.in(paymentIds))
+                .sortAsc(CASES.ID);
+        casesByPayment = cases.stream().collect(Collectors.groupingBy(CasesRecord::getPaymentId));
+        operationKeysOfCases = readOperationKeys(sql, cases);
+        disputeReports = DisputeReports.findAll(
+                sql, subjects.stream().map(SubjectRows::payment).toList());
+        resolutionsByPayment = sql.selectFrom(REVIEW_RESOLUTIONS.forceIndex("ix_review_resolutions_payment"))
+                .where(REVIEW_RESOLUTIONS.CALLER.eq(caller), REVIEW_RESOLUTIONS.PAYMENT_ID.in(paymentIds))
+                .and(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds).or(REVIEW_RESOLUTIONS.JOB_ID.isNull()))
+                .fetchGroups(REVIEW_RESOLUTIONS.PAYMENT_ID, row -> row);
+        approvedDigests = refunds.stream().noneMatch(RefundJobsRecord::getApprovalRequired)
+                ? Map.of()
+                : sql.select(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH)
+                        .from(REVIEW_RESOLUTIONS)
+                        .where(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds), PaymentTables.IS_APPROVED_SEND)
+                        .fetchGroups(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH);
+        refundedTotals = refunds.isEmpty() ? Map.of() : readRefundedTotals(sql, refundIds);
+        Condition ofPayments = OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.in(paymentsAsSubjects));
+        outflowWebhooks = paymentsAsSubjects.isEmpty() ? Map.of() : countOutflowWebhooks(sql, ofPayments);
+        disputeLines = paymentsAsSubjects.isEmpty() ? Map.of() : countDisputeLines(sql, ofPayments);
+    }
+
+    private static List<String> paymentIds(Stream<SubjectRows> subjects) {
+        return subjects.map(subject -> subject.payment().getPaymentId())
+                .distinct()
+                .toList();
+    }
+
+    private static Map<Long, String> readOperationKeys(DSLContext sql, List<CasesRecord> cases) {
+        List<Long> refundIds = cases.stream()
+                .map(CasesRecord::getJobId)
+                .filter(Objects::nonNull)
+                .toList();
+        return refundIds.isEmpty()
+                ? Map.of()
+                : sql.select(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY)
+                        .from(REFUND_JOBS)
+                        .where(REFUND_JOBS.ID.in(refundIds))
+                        .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
+    }
+
+    private static Map<Long, List<RefundUnderReview.SeenTotal>> readRefundedTotals(
+            DSLContext sql, List<Long> refundIds) {
+        return sql.selectFrom(REFUND_ATTEMPTS)
+                .where(REFUND_ATTEMPTS.JOB_ID.in(refundIds), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
+                .orderBy(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
+                .fetchGroups(
+                        REFUND_ATTEMPTS.JOB_ID,
+                        attempt ->
+                                new RefundUnderReview.SeenTotal(attempt.getRefundedMinor(), attempt.getPaymentRead()));
+    }
+
+    private static Map<String, Integer> countOutflowWebhooks(DSLContext sql, Condition ofPayments) {
+        return sql.select(OUTFLOWS.PAYMENT_ID, DSL.count())
+                .from(OUTFLOWS)
+                .join(PROVIDER_OBSERVATIONS)
+                .on(PROVIDER_OBSERVATIONS.PROVIDER.eq(OUTFLOWS.PROVIDER))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(OUTFLOWS.PROVIDER_ACCOUNT))
+                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
+                .where(ofPayments, PROVIDER_OBSERVATIONS.KIND.eq(ReportSource.EVENT))
+                .groupBy(OUTFLOWS.PAYMENT_ID)
+                .fetchMap(OUTFLOWS.PAYMENT_ID, DSL.count());
+    }
+
+    private static Map<String, Integer> countDisputeLines(DSLContext sql, Condition ofPayments) {
+        return sql.select(OUTFLOWS.PAYMENT_ID, DSL.count())
+                .from(OUTFLOWS)
+                .join(SETTLEMENT_LINES)
+                .on(SETTLEMENT_LINES.PROVIDER_REFUND_ID.eq(OUTFLOWS.REFERENCE))
+                .where(ofPayments, OUTFLOWS.KIND.eq(OutflowKind.DISPUTE))
+                .groupBy(OUTFLOWS.PAYMENT_ID)
+                .fetchMap(OUTFLOWS.PAYMENT_ID, DSL.count());
+    }
+
+    /** The oldest first. */
+    List<CasesRecord> cases(PaymentsRecord payment) {
+        return casesByPayment.getOrDefault(payment.getPaymentId(), List.of());
+    }
+
+    /** Null unless the case is about a refund. */
+    @Nullable
+    String operationKey(CasesRecord stored) {
+        return stored.getJobId() == null ? null : operationKeysOfCases.get(stored.getJobId());
+    }
+
+    List<DisputeReportsRecord> disputeReports(PaymentsRecord payment) {
+        return disputeReports.getOrDefault(PaymentTables.providerRef(payment), List.of());
+    }
+
+    /** The newest of the proposals about the refund or payment that pass the filter; null if there is none. */
+    @Nullable
+    StoredProposal newestProposal(SubjectRows subject, Predicate<ReviewResolutionsRecord> filter) {
+        Long refundId = subject.job() == null ? null : subject.refundRow().getId();
+        return resolutionsByPayment.getOrDefault(subject.payment().getPaymentId(), List.of()).stream()
+                .filter(row -> Objects.equals(row.getJobId(), refundId) && filter.test(row))
+                .max(Comparator.comparing(ReviewResolutionsRecord::getId))
+                .map(row -> new ProposedResolution(row).snapshot())
+                .orElse(null);
+    }
+
+    /** What the approved proposals to send the refund have covered. */
+    List<String> approvedDigests(RefundJobsRecord refund) {
+        return approvedDigests.getOrDefault(refund.getId(), List.of());
+    }
+
+    RefundUnderReview.@Nullable SeenTotal lastRefundedTotal(RefundJobsRecord refund) {
+        List<RefundUnderReview.SeenTotal> totals = refundedTotals.get(refund.getId());
+        return totals == null ? null : totals.getLast();
+    }
+
+    /** Only for a payment that is itself a subject, like {@link #disputeLines}. */
+    int outflowWebhooks(PaymentsRecord payment) {
+        return outflowWebhooks.getOrDefault(payment.getPaymentId(), 0);
+    }
+
+    int disputeLines(PaymentsRecord payment) {
+        return disputeLines.getOrDefault(payment.getPaymentId(), 0);
+    }
+}

@@ -1,0 +1,222 @@
+package dev.refundfence.app.desk.review;
+
+import static dev.refundfence.app.desk.page.Messages.message;
+
+import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.LowBalances.LowBalance;
+import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.report.BacklogCounts;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.report.WorkList.Total;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.WebhookGaps;
+import dev.refundfence.engine.settlement.OpenDifferences;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Reads everything that waits for a person, for the inbox's page, the count in the menu and the chat. Thread-safe. */
+@Component
+class Inbox {
+
+    private static final int MAX_BATCHES = 100;
+    private static final int MAX_FILES = 50;
+    private static final String PROVIDERS_PATH = "/desk/providers";
+
+    private final WorkList workList;
+    private final Batches batches;
+    private final BacklogCounts backlog;
+    private final WebhookGaps webhookGaps;
+    private final OpenDifferences differences;
+
+    Inbox(WorkList workList, Batches batches, BacklogCounts backlog, WebhookGaps webhookGaps) {
+        this.workList = workList;
+        this.batches = batches;
+        this.backlog = backlog;
+        this.webhookGaps = webhookGaps;
+        this.differences = new OpenDifferences(workList.transactions());
+    }
+
+    /**
+     * An entry that is not about one refund or payment, such as a paused batch.
+     *
+     * @param id the same for as long as the entry waits for the same thing
+     * @param size how many things it stands for, such as a file's open differences
+     * @param step selects the message {@code step.*}
+     * @param author the operator who may not approve it; null if there is none
+     * @param since null if unknown
+     */
+    record Task(
+            String id,
+            long size,
+            String step,
+            String title,
+            String detail,
+            String link,
+            @Nullable String author,
+            @Nullable Instant since) {}
+
+    /** {@code totals} count the entries about refunds and payments, which include those that wait for {@code lowBalances}. */
+    record Summary(List<Total> totals, List<Task> tasks, List<LowBalance> lowBalances) {
+
+        int count() {
+            return tasks.size() + totals.stream().mapToInt(Total::count).sum();
+        }
+
+        /** Changes with the entries, and is the same on all instances and in all languages. */
+        int version() {
+            return Objects.hash(
+                    totals,
+                    tasks.stream().map(task -> task.id() + " " + task.size()).toList());
+        }
+    }
+
+    /** What this thread's operator may see, in that operator's language. */
+    Summary read() {
+        List<Task> tasks = new ArrayList<>();
+        batches.listPausedOrAwaitingApproval(MAX_BATCHES)
+                .forEach(batch -> tasks.add(batch.pause() == null ? awaitingApproval(batch) : paused(batch)));
+        batches.listWithUnhandledLines(MAX_BATCHES).forEach(batch -> tasks.add(unpaid(batch)));
+        // The rest concerns all callers, so an operator who is limited to some gets none of it.
+        if (VisibleCallers.current() != null) {
+            return new Summary(workList.totals(), tasks, List.of());
+        }
+        BacklogCounts.Alerts alerts = backlog.alerts();
+        new TreeMap<>(alerts.paused()).forEach((provider, isPaused) -> {
+            if (isPaused) {
+                tasks.add(paused(provider));
+            }
+        });
+        webhookGaps.listOpen().forEach(gap -> tasks.add(missingWebhooks(gap)));
+        differences.list(MAX_FILES).forEach(file -> tasks.add(openDifferences(file)));
+        if (alerts.orphans() > 0) {
+            tasks.add(several(
+                    BulkForms.UNMATCHED_REPORTS, alerts.orphans(), message("inbox.to_explain", alerts.orphans())));
+        }
+        if (alerts.deadEvents() > 0) {
+            String count = alerts.deadEvents() + (alerts.deadEvents() < WaitingRefunds.MAX_PER_GROUP ? "" : "+");
+            tasks.add(several(BulkForms.UNDELIVERED_EVENTS, alerts.deadEvents(), message("inbox.to_deliver", count)));
+        }
+        return new Summary(workList.totals(), tasks, alerts.lowBalances());
+    }
+
+    /**
+     * The size of every entry, by a hash of its identity. A review whose decision begins to wait for approval is a new entry, because it
+     * waits for another person.
+     */
+    Map<String, Long> sizesByIdentity() {
+        Map<String, Long> sizes = new HashMap<>();
+        read().tasks().forEach(task -> sizes.put(hash(task.id()), task.size()));
+        for (OpenReview entry : workList.page(null, WorkList.SortOrder.AGE, 0, Integer.MAX_VALUE)) {
+            String id = "%s %s %s %s %s %s"
+                    .formatted(
+                            entry.caller(),
+                            entry.paymentId(),
+                            entry.id(),
+                            entry.reason(),
+                            entry.since(),
+                            entry.awaitingApproval());
+            sizes.merge(hash(id), 1L, Long::sum);
+        }
+        return sizes;
+    }
+
+    private static String hash(String id) {
+        return Sha256.hex(id).substring(0, 16);
+    }
+
+    private static Task awaitingApproval(Batch batch) {
+        String uploader =
+                Objects.requireNonNullElse(batch.uploadedBy(), batch.caller().value());
+        return new Task(
+                "approve batch " + batch.id(),
+                1,
+                "approve",
+                message("inbox.batch_waits", batch.name()),
+                message("inbox.batch_lines", batch.lines(), uploader),
+                link(batch),
+                batch.uploadedBy(),
+                batch.createdAt());
+    }
+
+    private static Task paused(Batch batch) {
+        return new Task(
+                "paused batch " + batch.id() + " " + batch.changedAt(),
+                1,
+                "check",
+                message("inbox.batch_paused", batch.name()),
+                Labels.pauseTitle(batch),
+                link(batch),
+                null,
+                batch.changedAt());
+    }
+
+    private static Task unpaid(Batch batch) {
+        return new Task(
+                "unpaid batch " + batch.id(),
+                batch.unhandledLines(),
+                "check",
+                message("inbox.batch_unpaid", batch.name()),
+                message("batch.unhandled", batch.unhandledLines()),
+                link(batch),
+                null,
+                batch.changedAt());
+    }
+
+    private static String link(Batch batch) {
+        return "/desk/batch?id=" + batch.id();
+    }
+
+    private static Task paused(String provider) {
+        return new Task(
+                "paused provider " + provider,
+                1,
+                "check",
+                message("inbox.paused", Labels.provider(provider)),
+                message("inbox.paused_hint"),
+                PROVIDERS_PATH,
+                null,
+                null);
+    }
+
+    private static Task missingWebhooks(WebhookGaps.Gap gap) {
+        WebhookGaps.WaitingProposal proposal = gap.proposal();
+        return new Task(
+                "gap " + gap.provider() + " " + gap.version() + " " + (proposal == null ? 0 : proposal.id()),
+                1,
+                proposal == null ? "decide" : "approve",
+                message("gap.title", Labels.provider(gap.provider())),
+                message("inbox.gap_hint"),
+                PROVIDERS_PATH,
+                proposal == null ? null : proposal.proposedBy(),
+                gap.until());
+    }
+
+    private static Task openDifferences(OpenDifferences.FileWithDifferences file) {
+        String name = file.name().isBlank() ? message("reconciliation.file_number", file.id()) : file.name();
+        return new Task(
+                "file " + file.id(),
+                file.open(),
+                "check",
+                message("inbox.differences", name, file.open()),
+                Labels.provider(file.provider()),
+                "/desk/reconciliation/statement?id=" + file.id(),
+                null,
+                file.uploadedAt());
+    }
+
+    private static Task several(String cause, long count, String detail) {
+        return new Task(
+                cause, count, "check", message("cause." + cause), detail, "/desk/many?cause=" + cause, null, null);
+    }
+}

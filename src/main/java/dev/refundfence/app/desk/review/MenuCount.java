@@ -1,0 +1,97 @@
+package dev.refundfence.app.desk.review;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.sql.DatabaseFailedException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.HandlerInterceptor;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+
+/**
+ * Gives every page the number of the inbox's entries, for the menu. An instance counts them at most once in 15 seconds for all operators
+ * who see the same callers, and anew after a form was sent. Error pages have no count. Thread-safe.
+ */
+@Component
+public final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
+
+    static final Duration MAX_AGE = Duration.ofSeconds(15);
+
+    private static final Logger LOG = LoggerFactory.getLogger(MenuCount.class);
+
+    private final IntSupplier counter;
+    private final Cache<Optional<Set<String>>, Integer> countsByVisibleCallers;
+
+    @Autowired
+    MenuCount(Inbox inbox) {
+        this(() -> inbox.read().count(), Ticker.systemTicker());
+    }
+
+    MenuCount(IntSupplier counter, Ticker clock) {
+        this.counter = counter;
+        this.countsByVisibleCallers =
+                Caffeine.newBuilder().ticker(clock).expireAfterWrite(MAX_AGE).build();
+    }
+
+    @Override
+    public void addInterceptors(InterceptorRegistry registry) {
+        registry.addInterceptor(this).addPathPatterns("/desk/**");
+    }
+
+    @Override
+    public void postHandle(
+            HttpServletRequest request, HttpServletResponse response, Object handler, @Nullable ModelAndView page) {
+        if (!(request.getAttribute(CurrentUser.ATTRIBUTE) instanceof CurrentUser user && user.isLoggedIn())) {
+            return;
+        }
+        if (request.getMethod().equals("POST")) {
+            forget();
+        }
+        String view = page == null ? null : page.getViewName();
+        if (view == null || view.startsWith("redirect:") || DeskRequests.isPolling(request)) {
+            return;
+        }
+        try {
+            request.setAttribute("waitingCount", count());
+        } catch (DatabaseFailedException unavailable) {
+            // The page may report a decision that is saved, so an error page must not replace it.
+            LOG.warn("The inbox's entries could not be counted: {}", unavailable.getMessage());
+        }
+    }
+
+    /** Makes the next page count anew. */
+    public void forget() {
+        countsByVisibleCallers.invalidateAll();
+    }
+
+    /** Stores the count that the inbox's own page has just made, so that the menu agrees with the list. */
+    void remember(int count) {
+        countsByVisibleCallers.put(Optional.ofNullable(VisibleCallers.current()), count);
+    }
+
+    // Not Cache.get with a loader, which would hold a lock during the queries.
+    int count() {
+        Integer known = countsByVisibleCallers.getIfPresent(Optional.ofNullable(VisibleCallers.current()));
+        if (known != null) {
+            return known;
+        }
+        int count = counter.getAsInt();
+        remember(count);
+        return count;
+    }
+}

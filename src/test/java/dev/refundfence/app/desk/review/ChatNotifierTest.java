@@ -1,0 +1,141 @@
+package dev.refundfence.app.desk.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.report.AnnouncedEntries;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChatNotifierTest {
+
+    private final StoreFixture store = StoreFixture.shared();
+    private final Map<String, Long> inbox = new HashMap<>();
+    private final List<String> notices = new CopyOnWriteArrayList<>();
+    private final HttpServer chat = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final ChatNotifier notifier = instance(() -> Map.copyOf(inbox));
+
+    private volatile int status = 200;
+
+    ChatNotifierTest() throws IOException {
+        chat.createContext("/hook", exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            if (status == 200) {
+                notices.add(body);
+            }
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        chat.start();
+    }
+
+    @AfterEach
+    void stop() {
+        chat.stop(0);
+        store.close();
+    }
+
+    private ChatNotifier instance(Supplier<Map<String, Long>> entries) {
+        String webhook = "http://localhost:" + chat.getAddress().getPort() + "/hook";
+        return new ChatNotifier(
+                entries, new AnnouncedEntries(store.transactions), webhook, "https://refunds.example/desk", "");
+    }
+
+    private void add(int entries) {
+        IntStream.range(0, entries).forEach(i -> inbox.put("entry" + inbox.size(), 1L));
+    }
+
+    private void quietTimePassesAndTwoRoundsRun() {
+        store.rows.execute("UPDATE announced_entries SET quiet_until = '2020-01-01'");
+        notifier.runRound();
+        notifier.runRound();
+    }
+
+    @Test
+    void a_thousand_entries_that_arrive_over_minutes_make_one_notice_with_a_link() {
+        for (int round = 0; round < 10; round++) {
+            add(100);
+            notifier.runRound();
+        }
+        notifier.runRound();
+        quietTimePassesAndTwoRoundsRun();
+
+        assertThat(notices)
+                .containsExactly(
+                        "{\"text\":\"Refund Fence: 1,000 new in the inbox, 1,000 in all. https://refunds.example/desk\"}");
+    }
+
+    @Test
+    void an_inbox_that_never_stops_growing_is_announced_too() {
+        for (int round = 0; round < ChatNotifier.MAX_ROUNDS_OF_GROWTH; round++) {
+            add(1);
+            notifier.runRound();
+        }
+
+        assertThat(notices).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void of_two_instances_that_find_the_same_entry_one_sends(boolean hasEarlierNotice) {
+        if (hasEarlierNotice) {
+            add(1);
+            quietTimePassesAndTwoRoundsRun();
+            quietTimePassesAndTwoRoundsRun();
+            notices.clear();
+        }
+        add(1);
+        // Each round of this instance is overtaken by a whole round of the other.
+        ChatNotifier slow = instance(() -> {
+            notifier.runRound();
+            return Map.copyOf(inbox);
+        });
+
+        slow.runRound();
+        slow.runRound();
+
+        assertThat(notices).singleElement().asString().contains("1 new");
+    }
+
+    @Test
+    void a_chat_that_is_down_is_told_later() {
+        status = 503;
+        add(2);
+        quietTimePassesAndTwoRoundsRun();
+        status = 200;
+        add(1);
+
+        quietTimePassesAndTwoRoundsRun();
+
+        assertThat(notices).singleElement().asString().contains("3 new");
+    }
+
+    @Test
+    void what_is_dealt_with_makes_no_notice_and_what_grows_again_does() {
+        inbox.put("file", 3L);
+        add(1);
+        quietTimePassesAndTwoRoundsRun();
+        inbox.clear();
+        inbox.put("file", 1L);
+        quietTimePassesAndTwoRoundsRun();
+        assertThat(notices).hasSize(1);
+
+        inbox.put("file", 2L);
+        quietTimePassesAndTwoRoundsRun();
+
+        assertThat(notices).hasSize(2).last().asString().contains("1 new in the inbox, 1 in all");
+    }
+}

@@ -1,0 +1,322 @@
+package dev.refundfence.app.desk.review;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.app.desk.StatementCounter;
+import dev.refundfence.app.desk.Visitor;
+import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.settlement.Settlements;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.report.RefundsOfDay;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.settlement.OpenDifferences;
+import dev.refundfence.engine.settlement.Statement;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.services.Waits;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.HttpHeaders;
+
+/** The one list of what waits for a person, and what the desk's lists cost. */
+class InboxTest {
+
+    private static DeskFixture desk;
+    private static StoreFixture store;
+    private static DeskClient bob;
+
+    @BeforeAll
+    static void start() {
+        desk = new DeskFixture(
+                "--refunds.providers.stripe.account=acct_1/test",
+                "--refunds.providers.stripe.api-key=sk_test_x",
+                "--refunds.operators[3].name=of-outlet",
+                "--refunds.operators[3].password={noop}" + DeskFixture.SECRET,
+                "--refunds.operators[3].roles=viewer",
+                "--refunds.operators[3].callers=outlet");
+        store = desk.store;
+        bob = desk.as("bob");
+    }
+
+    @AfterAll
+    static void stop() {
+        desk.close();
+    }
+
+    @Test
+    void refunds_decisions_and_batches_that_wait_are_in_one_list_and_counted_on_every_page() {
+        int before = countInMenu(bob.open("/desk"));
+        String asked = askedByAnn(store.payment());
+        long proposed = proposedByAnn();
+        long batch = batch("state = 'checked'");
+        batch("state = 'paused', pause = 'operator'");
+        batch("state = 'running', needs_approval = FALSE");
+
+        Page inbox = bob.open("/desk");
+
+        assertThat(inbox.select(".work tbody tr").eachText())
+                .hasSize(before + 4)
+                .anyMatch(row -> row.matches("Approve Waits for approval.* Order " + asked + " · .*€1.00.*"))
+                .anyMatch(row -> row.matches("Approve Decision waits.* Order " + desk.payment(proposed) + " · .*"))
+                .anyMatch(row -> row.matches("Approve Batch .* waits for approval 1 line, from ann.*"));
+        assertThat(desk.as("ann")
+                        .open("/desk")
+                        .select("tr:has(a[href$=batch?id=" + batch + "])")
+                        .text())
+                .as("Ann has uploaded it")
+                .startsWith("Wait ");
+        assertThat(countInMenu(bob.open("/desk/batches"))).isEqualTo(before + 4);
+        assertThat(countInMenu(desk.as("of-outlet").open("/desk/batches"))).isZero();
+
+        Page held = bob.open("/desk?cause=held_approval");
+        Page after = held.send("/desk/approvals/approve", "refund", held.valueStartingWith("shop/" + asked + "/"));
+        assertThat(after.text()).contains("1 refund is approved");
+        assertThat(countInMenu(after)).isEqualTo(before + 3);
+    }
+
+    @Test
+    void a_settlement_file_is_listed_until_its_differences_are_explained() throws IOException {
+        long file = settlementFile("re_unknown");
+        String entry = "a[href$=statement?id=" + file + "]";
+        assertThat(bob.open("/desk").select(entry).text()).contains("re_unknown.csv has 1 open difference");
+        assertThat(desk.as("of-outlet").open("/desk").text()).contains("Nothing waits for you");
+
+        Page statement = bob.open("/desk/reconciliation/statement?id=" + file);
+        statement.send(
+                "/desk/reconciliation/explain",
+                "difference",
+                statement.select("[name=difference]").val(),
+                "reason",
+                "another system's");
+
+        assertThat(bob.open("/desk").select(entry)).isEmpty();
+    }
+
+    @Test
+    void a_count_of_differences_that_an_explanation_has_overtaken_is_not_stored() throws IOException {
+        long file = settlementFile("re_overtaken");
+        Settlements settlements = desk.context.getBean(Settlements.class);
+        var differences = new OpenDifferences(store.transactions);
+        store.rows.execute("UPDATE settlement_files SET count_due_at = '2020-01-01' WHERE id = " + file);
+
+        differences.countNext(List.of("stripe"), id -> {
+            Statement outdated = settlements.statement(id, null);
+            settlements.recordExplanation(
+                    file, "re_overtaken", digestOf("re_overtaken", outdated), "another system's", "bob");
+            return outdated;
+        });
+
+        assertThat(differences.list(50)).noneMatch(open -> open.id() == file);
+    }
+
+    private static String digestOf(String refund, Statement statement) {
+        return statement.differences().stream()
+                .filter(difference -> difference.providerRefundId().equals(refund))
+                .findAny()
+                .orElseThrow()
+                .digest();
+    }
+
+    @Test
+    void the_days_figures_count_only_its_own_refunds_by_what_has_become_of_them() {
+        List<Long> refunds = List.of(
+                store.closedAsSucceeded().jobId(),
+                store.closedAsSucceeded().jobId(),
+                store.accepted(),
+                store.inReview().jobId(),
+                store.closedAsFailed().jobId());
+        long dayBefore = store.closedAsSucceeded().jobId();
+        store.asOwner(
+                "UPDATE refund_jobs SET created_at = IF(id = %d, '2020-03-01 15:59', '2020-03-01 18:30') WHERE id BETWEEN %d AND %d"
+                        .formatted(dayBefore, refunds.getFirst(), dayBefore));
+        var user = new CurrentUser("bob", List.of(), ZoneId.of("Asia/Taipei"), Instant.parse("2020-03-02T10:00:00Z"));
+
+        var today = new Today(new RefundsOfDay(store.transactions), user);
+
+        assertThat(today.figures())
+                .containsExactly(
+                        new Today.Figure("paid", 2, "€30.00"),
+                        new Today.Figure("on_its_way", 1, "€15.00"),
+                        new Today.Figure("stopped", 1, "€15.00"),
+                        new Today.Figure("failed", 1, "€15.00"));
+        assertThat(today.bars()).as("from 2:00 in Taipei").hasSize(4).allMatch(bar -> bar.x() == 21);
+    }
+
+    @Test
+    void a_test_account_is_marked_on_every_page() {
+        assertThat(bob.open("/desk/batches").select(".test-account").text()).isEqualTo("Test account: Stripe");
+    }
+
+    @Test
+    void a_decision_that_begins_to_wait_for_approval_is_new_to_the_chat() {
+        Inbox inbox = desk.context.getBean(Inbox.class);
+        long refund = store.inReview().jobId();
+        Map<String, Long> before = inbox.sizesByIdentity();
+        assertThat(inbox.sizesByIdentity()).isEqualTo(before);
+
+        propose(refund);
+
+        assertThat(inbox.sizesByIdentity().keySet())
+                .hasSameSizeAs(before.keySet())
+                .isNotEqualTo(before.keySet());
+    }
+
+    @Test
+    void the_menus_count_is_kept_for_a_while() {
+        var counted = new AtomicInteger();
+        var nanos = new AtomicLong();
+        var menu = new MenuCount(counted::incrementAndGet, nanos::get);
+
+        assertThat(List.of(menu.count(), menu.count())).containsExactly(1, 1);
+        nanos.addAndGet(MenuCount.MAX_AGE.toNanos());
+        assertThat(menu.count()).isEqualTo(2);
+    }
+
+    @Test
+    void no_list_takes_more_statements_for_more_rows() throws IOException {
+        String payment = store.payment();
+        long batch = batch("state = 'running', needs_approval = FALSE");
+        List<String> lists = List.of(
+                "/desk",
+                "/desk?cause=held_approval",
+                "/desk/many?cause=outcome_unknown",
+                "/desk/many?cause=outcome_unknown&batch=" + batch,
+                "/desk/many?cause=proposed",
+                "/desk/many?cause=returned",
+                "/desk/many?cause=orphans",
+                "/desk/many?cause=events",
+                "/desk/find",
+                "/desk/payment?caller=shop&id=" + payment,
+                "/desk/batches",
+                "/desk/reconciliation",
+                "/desk/audit",
+                "/operator/v1/reviews",
+                "/operator/v1/batches");
+        Visitor visitor = new Visitor(desk).logIn("bob");
+        visitor.headers.put("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("bob", DeskFixture.SECRET, null));
+        addOneOfEach(payment, batch);
+        List<Cost> few = lists.stream().map(list -> cost(visitor, list)).toList();
+
+        addOneOfEach(payment, batch);
+        addOneOfEach(payment, batch);
+
+        assertThat(few).allSatisfy(before -> {
+            Cost after = cost(visitor, before.list());
+            System.out.printf("%d statements, then %d: %s%n", before.statements(), after.statements(), after.list());
+            assertThat(after.characters()).as("it lists more").isGreaterThan(before.characters() + 100);
+            assertThat(after.statements()).isBetween(1, before.statements());
+        });
+        List<Subject> subjects = new WorkList(store.transactions)
+                .awaitingDecision(null, null, null, 100).stream()
+                        .map(OpenReview::subject)
+                        .distinct()
+                        .toList();
+        assertThat(store.resolutions.reviewStates(subjects))
+                .as("read together, each has the facts that it has alone")
+                .containsOnlyKeys(subjects)
+                .allSatisfy((subject, state) -> assertThat(state).isEqualTo(store.resolutions.reviewState(subject)));
+    }
+
+    private record Cost(String list, int statements, int characters) {}
+
+    private static Cost cost(Visitor visitor, String list) {
+        // Otherwise it would depend on the time whether the page counts the inbox.
+        desk.context.getBean(MenuCount.class).forget();
+        var reply = new AtomicReference<Visitor.Reply>();
+        int statements = StatementCounter.queriesDuring(() -> reply.set(visitor.get(list)));
+        assertThat(reply.get().status()).as(list).isEqualTo(200);
+        return new Cost(list, statements, reply.get().body().length());
+    }
+
+    private static void addOneOfEach(String payment, long batch) throws IOException {
+        long inBatch = store.inReview().jobId();
+        store.asOwner(
+                "UPDATE refund_jobs SET batch_id = " + batch + ", uploaded_at = created_at WHERE id = " + inBatch);
+        store.rows.execute("UPDATE payments SET read_version = 1 WHERE payment_id = '" + desk.payment(inBatch) + "'");
+        store.rows.execute(
+                "UPDATE outbox_events SET next_try_at = NULL, dead_at = UTC_TIMESTAMP(6) WHERE dead_at IS NULL");
+        store.accepted(payment);
+        proposedByAnn();
+        askedByAnn(store.payment());
+        long returned = store.returned(store.closedAsSucceeded().jobId());
+        bob.open(desk.paymentPage(returned)).decide("/desk/payment/decide", "record_transfer", "amount", "1");
+        batch("state = 'paused', pause = 'operator'");
+        settlementFile("re_stranger" + inBatch);
+    }
+
+    private static int countInMenu(Page page) {
+        String count = page.select("nav .count").text();
+        return count.isEmpty() ? 0 : Integer.parseInt(count);
+    }
+
+    /** The refund's key is the payment's id, which is returned. */
+    private static String askedByAnn(String payment) {
+        var refund =
+                new RefundRequestService.OperatorRefund("shop", payment, payment, 100, "EUR", "goodwill", false, null);
+        desk.context.getBean(RefundRequestService.class).request(refund, false, "ann");
+        return payment;
+    }
+
+    private static long proposedByAnn() {
+        long refund = store.inReview().jobId();
+        propose(refund);
+        return refund;
+    }
+
+    private static void propose(long refund) {
+        Proposal proposal = store.proposal(refund, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
+        assertThat(store.resolutions.propose(proposal, Resolutions.DecisionMode.BULK))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    private static long batch(String columns) {
+        String name = UUID.randomUUID().toString();
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", name + ".csv", List.of("payment_id"), ",");
+        BatchLine line = new BatchLine.Invalid(2, List.of(name), null, "key_invalid", "operation_key is missing");
+        long id = new BatchUploads(store.transactions)
+                .upload(file, List.of(line).iterator(), name)
+                .batch()
+                .id();
+        store.rows.execute("UPDATE batches SET " + columns + " WHERE id = " + id);
+        return id;
+    }
+
+    /** A file with one refund that we do not know. Returns when its difference is counted. */
+    private static long settlementFile(String refund) throws IOException {
+        String csv = "provider_refund_id,amount_minor,currency,status\n" + refund + ",500,EUR,succeeded\n";
+        Settlements settlements = desk.context.getBean(Settlements.class);
+        long id = settlements
+                .upload(
+                        "stripe",
+                        new ByteArrayInputStream(csv.getBytes(StandardCharsets.UTF_8)),
+                        new Settlements.UploadOptions(refund + ".csv", true, null),
+                        refund)
+                .id();
+        Waits.awaitUntil(
+                () -> "the file is counted",
+                () -> new OpenDifferences(store.transactions).list(50).stream().anyMatch(file -> file.id() == id));
+        return id;
+    }
+}
