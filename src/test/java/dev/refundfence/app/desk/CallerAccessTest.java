@@ -57,7 +57,7 @@ class CallerAccessTest {
             GET /desk/payment/refund?caller=shop&id=$payment&key=desk-$hex&amount=1
             POST /desk/payment/refund caller=shop&id=$payment&key=desk-$hex&minor=1&currency=EUR&seen=1&alone=true&reason=r
             POST /desk/new-refund/provider provider=ledger&id=debit-$payment&caller=shop
-            GET /desk/approvals
+            GET /desk?cause=held_approval
             GET /desk/approval?caller=shop&key=$asked
             POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
             POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r

@@ -12,9 +12,7 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.BookingRules;
@@ -34,7 +32,6 @@ import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
@@ -45,11 +42,13 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -97,22 +96,34 @@ public final class Resolutions {
 
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable ReviewState reviewState(Subject subject) {
-        return transactions
-                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(this::readReviewState))
-                .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
-                .orElse(null);
+        return reviewStates(List.of(subject)).get(subject);
     }
 
-    private ReviewState readReviewState(SubjectRows rows) {
-        var reader = new DecisionFactsReader(rows);
-        DecisionFacts facts = reader.readWithoutLock();
+    /**
+     * As {@link #reviewState}, for a page of a list. The number of statements depends on the subjects' callers and providers, and not on
+     * the number of subjects. Leaves out those that do not exist.
+     */
+    public Map<Subject, ReviewState> reviewStates(Collection<? extends Subject> subjects) {
+        Map<Caller, List<Subject>> byCaller = subjects.stream()
+                .filter(subject -> VisibleCallers.isVisible(subject.caller().value()))
+                .collect(Collectors.groupingBy(Subject::caller));
+        return transactions.read(sql -> {
+            List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
+                    .flatMap(own -> DecisionFactsReader.readWithoutLock(sql, own.getKey(), own.getValue(), this::suggestedDetails).stream())
+                    .toList();
+            Function<PaymentsRecord, AloneAllowance> allowances = permissions.alone().allowances(sql, found.stream().map(DecisionFactsReader.Displayed::payment).toList());
+            return found.stream().collect(Collectors.toMap(DecisionFactsReader.Displayed::subject, shown -> toReviewState(shown, allowances.apply(shown.payment()))));
+        });
+    }
+
+    private Proposal.Details suggestedDetails(DecisionFacts facts) {
         ResolutionRules rules = rulesIfProviderKnown(facts);
-        return facts.reviewState(
-                rules == null
-                        ? List.of()
-                        : rules.choices(
-                                reader.readDetails(facts, rules.suggestedDetails()),
-                                allowance(rows.sql(), rows.payment())));
+        return rules == null ? Proposal.Details.NONE : rules.suggestedDetails();
+    }
+
+    private ReviewState toReviewState(DecisionFactsReader.Displayed shown, AloneAllowance allowance) {
+        ResolutionRules rules = rulesIfProviderKnown(shown.facts());
+        return shown.facts().reviewState(rules == null ? List.of() : rules.choices(shown.suggested(), allowance));
     }
 
     /**
@@ -122,12 +133,10 @@ public final class Resolutions {
     public long aloneUpToMinor(Subject.OfPayment payment) {
         return transactions.read(sql -> {
             PaymentsRecord row = PaymentTables.find(sql, payment.caller().value(), payment.paymentId());
-            return row == null ? 0 : allowance(sql, row).leftMinor(PaymentTables.readBooks(sql, row), null);
+            return row == null
+                    ? 0
+                    : permissions.alone().allowances(sql, List.of(row)).apply(row).leftMinor(PaymentTables.readBooks(sql, row), null);
         });
-    }
-
-    private AloneAllowance allowance(DSLContext sql, PaymentsRecord payment) {
-        return permissions.alone().allowances(sql, List.of(payment)).apply(payment);
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -440,15 +449,5 @@ public final class Resolutions {
         return refund == null
                 ? null
                 : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row(), refund.history()), read);
-    }
-
-    private static @Nullable SubjectRows readWithoutLock(DSLContext sql, Subject subject) {
-        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
-            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
-            return payment == null ? null : new SubjectRows(sql, payment, null);
-        }
-        RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
-        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
-        return row == null || payment == null ? null : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
     }
 }

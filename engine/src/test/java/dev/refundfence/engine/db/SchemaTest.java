@@ -197,6 +197,8 @@ class SchemaTest {
             old.asOwner("DROP TABLE waiting_files");
             old.asOwner("DROP TABLE commit_counters");
             old.asOwner("DROP TABLE acts_alone, daily_totals_alone");
+            old.asOwner("DROP TABLE announced_entries");
+            old.asOwner("ALTER TABLE settlement_files DROP COLUMN open_differences, DROP COLUMN count_due_at");
             old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at, DROP COLUMN moves");
             old.asOwner("ALTER TABLE heartbeats DROP COLUMN server, DROP COLUMN written_off_at");
             old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");
