@@ -10,6 +10,8 @@ GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until
     not_before, doubt_cleared_epoch, cancel_requested, without_reversal, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
+GRANT SELECT, INSERT, DELETE ON `${schema}`.metadata_index TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.payment_aliases TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
     totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, changed_by, changed_at, ended_at,
     unhandled_lines, check_retry_at, pays_repeats, source_line, recount_line, recount_unpaid, counted_failures, handled_at), DELETE ON `${schema}`.batches TO ${accounts};

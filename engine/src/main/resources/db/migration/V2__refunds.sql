@@ -186,3 +186,35 @@ DROP PROCEDURE IF EXISTS erase_refund_jobs;
 -- Every call about the payment names it. It cannot change once a refund was sent.
 ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
 ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;
+
+-- One row for each entry of a refund's metadata, by which operators find the refund (MetadataIndex). The hash covers the entry's
+-- name and its value in lower case. created_at is the refund's. An erasure deletes the refund's rows.
+CREATE TABLE metadata_index (
+    job_id     BIGINT      NOT NULL,
+    entry_hash CHAR(32)    NOT NULL,
+    created_at DATETIME(6) NOT NULL,
+    CONSTRAINT pk_metadata_index PRIMARY KEY (job_id, entry_hash)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+/* [jooq ignore start] */
+INSERT INTO metadata_index (job_id, entry_hash, created_at)
+SELECT DISTINCT j.id, LEFT(SHA2(CONCAT(entry.name, '=',
+    LOWER(TRIM(JSON_UNQUOTE(JSON_EXTRACT(j.metadata, CONCAT('$.', JSON_QUOTE(entry.name))))))), 256), 32), j.created_at
+FROM refund_jobs j,
+    JSON_TABLE(JSON_KEYS(j.metadata), '$[*]' COLUMNS (name VARCHAR(500) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) entry
+WHERE j.metadata IS NOT NULL;
+/* [jooq ignore stop] */
+
+CREATE INDEX ix_metadata_index_entry ON metadata_index (entry_hash, created_at, job_id);
+
+-- Another id by which somebody has named a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.
+CREATE TABLE payment_aliases (
+    alias               VARCHAR(255) NOT NULL,
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    CONSTRAINT pk_payment_aliases PRIMARY KEY (alias, provider, provider_account)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The caller to which move_payment gives the payment; null for every other resolution.
+ALTER TABLE review_resolutions ADD COLUMN to_caller VARCHAR(64) NULL;

@@ -14,6 +14,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.BacklogCounts;
@@ -92,6 +93,8 @@ class ScaleTest {
         // So that the dispatcher has as much room as the first time.
         store.asOwner("UPDATE refund_jobs SET lane = 'single', wake_at = NULL WHERE lane = 'admitted'");
         store.asOwner("DELETE FROM provider_rate_limits");
+        store.asOwner("INSERT IGNORE INTO metadata_index SELECT id, '%s', created_at FROM refund_jobs"
+                .formatted(MetadataIndex.hash("channel", "web")));
         Map<String, Runnable> all = new LinkedHashMap<>();
         all.putAll(deskPages(counted.transactions));
         all.putAll(apiLists(counted.transactions));
@@ -109,7 +112,7 @@ class ScaleTest {
     private static Map<String, Runnable> deskPages(Transactions transactions) {
         var work = new WorkList(transactions);
         var counts = new BacklogCounts(transactions);
-        var search = new RefundSearch(transactions);
+        var search = new RefundSearch(transactions, List.of("channel"));
         var key = new RefundKey(SHOP, new OperationKey("unknown-a-7"));
         Map<String, Runnable> pages = new LinkedHashMap<>();
         pages.put("work list", () -> work.page(null, WorkList.SortOrder.MONEY, 0, PAGE));
@@ -124,6 +127,7 @@ class ScaleTest {
                 () -> new AuditLog(transactions).page(new AuditLog.Filter(null, null, null, null, null), null, PAGE));
         for (RefundFilter filter : List.of(
                 new RefundFilter("queued-a-7", Set.of(), null, null, null, false, null, null, Ids.ANY),
+                new RefundFilter("web", Set.of(), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter("15.00", Set.of(), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter(null, Set.of(RefundState.READY), null, null, null, false, null, null, Ids.ANY),
                 new RefundFilter(null, Set.of(), null, null, "CHF", false, null, null, Ids.ANY),

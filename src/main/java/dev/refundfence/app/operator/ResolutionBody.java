@@ -1,11 +1,13 @@
 package dev.refundfence.app.operator;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.StrictJson;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     chargeback or transfer) that is meant.
  * @param caseId Only for {@code accept_difference}: the id of the case (an open question about the payment's money) to close.
  * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.
+ * @param toCaller Only for {@code move_payment}: the caller that gets the payment.
  */
 public record ResolutionBody(
         @Nullable String resolution,
@@ -37,7 +40,8 @@ public record ResolutionBody(
         @Nullable String movedCurrency,
         @Nullable Long outflow,
         @Nullable Long caseId,
-        @Nullable String disputeId) {
+        @Nullable String disputeId,
+        @Nullable String toCaller) {
 
     /**
      * The most characters of evidence and of reason: enough for a reference and a sentence, and few enough to discourage pasting secrets.
@@ -48,7 +52,15 @@ public record ResolutionBody(
 
     public static ResolutionBody withoutDetails(
             @Nullable String resolution, String version, @Nullable String evidence, @Nullable String reason) {
-        return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null);
+        return new ResolutionBody(resolution, version, evidence, reason, null, null, null, null, null, null, null);
+    }
+
+    /** Returns this body. Throws a {@link ProblemException} if it names a caller that is not one of {@code configured}. */
+    public ResolutionBody requireKnownCaller(Set<String> configured) {
+        if (toCaller != null && !configured.contains(toCaller)) {
+            throw StrictJson.invalid("to_caller must be a caller that is configured here");
+        }
+        return this;
     }
 
     /** Validates the body and converts it. Throws a {@link ProblemException} that names the first missing or malformed field. */
@@ -87,7 +99,17 @@ public record ResolutionBody(
         if (movedCurrency != null && (movedMinor == null || !Money.isCurrency(movedCurrency))) {
             throw StrictJson.invalid("moved_currency must be an upper-case ISO 4217 code, and needs moved_minor");
         }
-        return new Proposal.Details(providerRefundId, movedMinor, movedCurrency, outflow, caseId, disputeId);
+        if (toCaller != null && !Caller.isValid(toCaller)) {
+            throw StrictJson.invalid("to_caller must be the name of a caller");
+        }
+        return new Proposal.Details(
+                providerRefundId,
+                movedMinor,
+                movedCurrency,
+                outflow,
+                caseId,
+                disputeId,
+                toCaller == null ? null : new Caller(toCaller));
     }
 
     private void requireProviderRefundId() {

@@ -248,6 +248,8 @@ public record RefundsProperties(
      * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
+     * @param searchMetadata The fields of refunds' metadata whose values operators can search for, such as {@code email,ticket}. Spell
+     *     them as the callers do. A field that you add also finds the refunds that are stored already.
      */
     public record Desk(
             @DefaultValue("") String sessionKey,
@@ -264,7 +266,9 @@ public record RefundsProperties(
 
             @DefaultValue
             Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
-                    dashboards) {
+                    dashboards,
+
+            @DefaultValue List<String> searchMetadata) {
 
         @Override
         public String toString() {

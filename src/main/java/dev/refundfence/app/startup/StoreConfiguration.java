@@ -75,7 +75,6 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @Configuration(proxyBeanMethods = false)
 @Import({
     RefundQueries.class,
-    RefundSearch.class,
     OutcomeFeed.class,
     PaymentQueries.class,
     AuditLog.class,
@@ -218,6 +217,11 @@ public class StoreConfiguration {
             DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contractByProvider(providers), reader::readBeforePaying, staff, limits);
+    }
+
+    @Bean
+    RefundSearch refundSearch(Transactions transactions, RefundsProperties properties) {
+        return new RefundSearch(transactions, properties.desk().searchMetadata());
     }
 
     @Bean

@@ -44,6 +44,7 @@ class CallerAccessTest {
             GET /desk/find?q=debit-$payment
             GET /desk/find?caller=shop
             GET /desk/find.csv
+            POST /desk/find q=$payment
             GET /desk/refund?caller=shop&key=$review
             GET /desk/refund?caller=outlet&caller=shop&key=$review
             GET /desk/refund/news?caller=shop&key=$review&seen=2020-01-01T00:00:00Z
@@ -225,6 +226,11 @@ class CallerAccessTest {
     private static Reply send(Visitor visitor, String request) {
         String[] parts = (request + " ").split(" ", 3);
         String body = parts[2].strip();
+        if (parts[1].matches("/desk/find(\\?.*)?")) {
+            // A search leads on to its results, or to its only match.
+            Reply reply = parts[0].equals("GET") ? visitor.get(parts[1]) : visitor.post(parts[1], body);
+            return reply.location().isEmpty() ? reply : send(visitor, "GET " + reply.location());
+        }
         if (parts[0].equals("GET")) {
             return visitor.get(parts[1]);
         }

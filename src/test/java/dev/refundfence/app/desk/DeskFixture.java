@@ -98,6 +98,7 @@ public final class DeskFixture implements AutoCloseable {
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
+                "--refunds.callers.kiosk.secrets=" + SECRET,
                 "--refunds.providers.ledger.account=default"));
         settings.addAll(List.of(more));
         List<String> names = List.of("ann", "bob", "vera");
@@ -144,13 +145,13 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
         beans.registerBean(FailoverMonitor.class, () -> store.watch());
         beans.registerBean(PlannedMove.class);
+        beans.registerBean(RefundSearch.class, () -> new RefundSearch(transactions, List.of("email")));
         List.of(
                         Reviews.class,
                         WorkList.class,
                         BatchReports.class,
                         AuditLog.class,
                         PaymentQueries.class,
-                        RefundSearch.class,
                         LowBalances.class,
                         OperatorActions.class,
                         BatchUploads.class,

@@ -146,6 +146,7 @@ public final class SharedStack {
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
+                        .with("REFUNDS_DESK_SEARCHMETADATA", "email,ticket")
                         // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + RECEIVER.address())

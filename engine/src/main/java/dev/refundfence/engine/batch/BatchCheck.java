@@ -180,7 +180,7 @@ final class BatchCheck {
             }
             if (named != null) {
                 byLine.put(line.getLine(), named);
-            } else if (known != null) {
+            } else if (known != null && !PaymentTables.toPayment(known.row).isMovedAway()) {
                 PaymentsRecord row = known.row;
                 byLine.put(
                         line.getLine(),
@@ -306,6 +306,9 @@ final class BatchCheck {
         }
         if (payment == null || existingRefundsByKey.containsKey(request.key().value())) {
             return payment;
+        }
+        if (PaymentTables.toPayment(payment.row).isMovedAway()) {
+            throw new RefusedException(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
         }
         boolean asksForAll = request.amountMinor() == null;
         Money stated = request.payment() == null ? null : request.payment().captured();

@@ -2,6 +2,7 @@ package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -239,6 +240,41 @@ public final class LockedPayment {
         flush();
         if (moves) {
             applyEarlierReports(sql, payment.providerRef());
+        }
+    }
+
+    /**
+     * Registers the payment for another caller, under the same id, with its outflows and disputes. This row stays behind as
+     * {@linkplain Payment#isMovedAway moved away}. None of its refunds may be open or have been sent, and the other caller must have no
+     * payment of this id, unless that is moved away too.
+     */
+    public void moveTo(Caller caller, long resolutionId) {
+        Payment was = PaymentTables.toPayment(row);
+        Payment moved = new Payment(caller, was.paymentId(), was.providerRef(), was.captured(), was.seller());
+        PaymentsRecord before = row();
+        List<Instant> unpaidRequests = Stream.concat(
+                        Stream.ofNullable(row.getFirstRefusedAt()),
+                        allBooks().refunds().stream().map(PaymentBooks.Refund::requestedAt))
+                .toList();
+        row.setReadDueAt(null);
+        row.setMarkedDisputed(false);
+        replaceRegistration(was.asMovedAwayBy(resolutionId));
+
+        LockedPayment leftEarlier = lock(sql, caller.value(), was.paymentId());
+        if (leftEarlier == null) {
+            insert(sql, moved);
+        } else {
+            leftEarlier.replaceRegistration(moved);
+        }
+        LockedPayment target = lockExisting(sql, caller.value(), was.paymentId());
+        // Example: a request for 30.00 was rejected here, and staff paid the 30.00 in the provider's dashboard. The
+        // other caller's request for 30.00 must still be checked as a possible double payment.
+        unpaidRequests.forEach(target::recordRefusalOfRequestMadeAt);
+        target.setMarkedDisputed(before.getMarkedDisputed());
+        // A read that began before the move finds the new row by the provider's id, and must not count as current.
+        target.row.setReadVersion(Math.max(before.getReadVersion(), target.row.getReadVersion()) + 1);
+        if (before.getReadDueAt() != null) {
+            PaymentReads.scheduleInBackground(target);
         }
     }
 

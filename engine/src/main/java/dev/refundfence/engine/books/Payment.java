@@ -23,6 +23,13 @@ public record Payment(
         Money captured,
         @Nullable String seller) {
 
+    /** Why a refund of a payment that {@link #isMovedAway} is refused. */
+    public static final String MOVED_AWAY_MESSAGE =
+            "payment_id: operators have moved this payment to another caller; only its owner can refund a payment";
+
+    // No registration can give such an id, because a provider's id has no blanks.
+    private static final String MOVED_AWAY = "moved by resolution ";
+
     /** The merchant's own payment. */
     public Payment(Caller caller, String paymentId, ProviderRef providerRef, Money captured) {
         this(caller, paymentId, providerRef, captured, null);
@@ -36,6 +43,17 @@ public record Payment(
      * @param providerPaymentId the provider's id of it
      */
     public record ProviderRef(String provider, String account, String providerPaymentId) {}
+
+    /** Whether operators have given the payment to another caller. This registration then names no payment at the provider. */
+    public boolean isMovedAway() {
+        return providerRef.providerPaymentId().startsWith(MOVED_AWAY);
+    }
+
+    /** What stays with this caller after that decision has moved the payment, so that its unsent refunds keep a payment. */
+    Payment asMovedAwayBy(long resolutionId) {
+        var nowhere = new ProviderRef(providerRef.provider(), providerRef.account(), MOVED_AWAY + resolutionId);
+        return new Payment(caller, paymentId, nowhere, captured, seller);
+    }
 
     /** The query for fetching this payment from its provider. {@link PaymentQuery} explains the parameters. */
     public PaymentQuery query(long amountMinor, @Nullable ProviderKey key, @Nullable Long knownRefundedMinor) {

@@ -1,12 +1,14 @@
 package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.PaymentAliasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import java.time.Duration;
@@ -14,7 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads registered payments, without a lock. Thread-safe. */
+/** Reads registered payments, without a lock, and notes their aliases. Thread-safe. */
 public final class Payments implements KnownPayments {
 
     private final Transactions transactions;
@@ -43,7 +45,9 @@ public final class Payments implements KnownPayments {
 
         /** What may still be refunded; never negative. */
         public long refundableMinor() {
-            return payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
+            return payment.isMovedAway()
+                    ? 0
+                    : payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
         }
 
         public static StoredPayment of(PaymentsRecord row) {
@@ -68,6 +72,14 @@ public final class Payments implements KnownPayments {
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */
+    public void addAlias(Payment.ProviderRef at, String alias) {
+        transactions.writeHousekeeping(sql -> sql.insertInto(PAYMENT_ALIASES)
+                .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
+                .onDuplicateKeyIgnore()
+                .execute());
     }
 
     /**

@@ -29,6 +29,8 @@ public final class OperatorActions {
         REGISTER_PAYMENT,
         /** An operator had a registered payment fetched from its provider again. */
         READ_PAYMENT,
+        /** A caller got a payment that was registered for another. The log names the operator who completed that decision. */
+        MOVE_PAYMENT,
         /** An operator erased the text of a payment's records that may be personal. */
         ERASE_PAYMENT,
         /** A paid refund's money came back to us, and an operator marked that return as dealt with. */

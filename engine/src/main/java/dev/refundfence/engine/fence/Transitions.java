@@ -62,6 +62,7 @@ public final class Transitions {
                 .returningResult(REFUND_JOBS.ID)
                 .fetchSingle()
                 .value1());
+        MetadataIndex.add(sql, row);
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {

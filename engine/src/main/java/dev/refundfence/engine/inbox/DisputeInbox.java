@@ -10,6 +10,7 @@ import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentReads;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.db.Transactions;
@@ -70,6 +71,7 @@ public final class DisputeInbox {
 
     private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
         return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
+                .filter(payment -> !PaymentTables.toPayment(payment.row()).isMovedAway())
                 .map(payment -> {
                     change.accept(payment);
 

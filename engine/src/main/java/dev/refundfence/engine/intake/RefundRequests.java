@@ -65,7 +65,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.mayHaveFurtherCapture(stored.payment());
-        if (!(needsBalance || needsCapture) || intake.exists(request.key())) {
+        if (!(needsBalance || needsCapture) || stored.payment().isMovedAway() || intake.exists(request.key())) {
             return null;
         }
         try {

@@ -529,6 +529,11 @@ public final class Registrations {
         if (found != null && found.captured().minor() == 0) {
             throw refusalOfUnpaidPayment();
         }
+        if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
+            payments.addAlias(
+                    new Payment.ProviderRef(ref.provider(), requireGateway(ref).account(), found.providerPaymentId()),
+                    ref.providerPaymentId());
+        }
         // Unless the payment has no refunds, the adapter may have listed them with a second request.
         if (found != null && !Objects.equals(found.refundedMinor(), 0L)) {
             readQuota.countMadeRequest(ref.provider(), share * currentRateLimit(ref.provider()));

@@ -1,6 +1,8 @@
 package dev.refundfence.engine.intake;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer.Refused;
@@ -21,6 +23,9 @@ final class RequestValidation {
                     RefusalCode.PAYMENT_UNKNOWN,
                     "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
                             + "; register it first, with any earlier refunds, or send it along as payment");
+        }
+        if (PaymentTables.toPayment(payment).isMovedAway()) {
+            return new Refused(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
         }
         if (!payment.getCurrency().equals(request.amount().currency())) {
             return new Refused(

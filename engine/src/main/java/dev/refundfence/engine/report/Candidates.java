@@ -27,12 +27,15 @@ import org.jspecify.annotations.Nullable;
  * however few of its rows match.
  *
  * @param ranges index ranges that together contain all matches
- * @param time the column that orders the ranges' rows
- * @param id the refund's id in those rows, which breaks ties
- * @param period limits each range to the filter's period
+ * @param from the start of the period to which each range is limited, inclusive; null if it has none
+ * @param until the end of that period, exclusive; null if it has none
  * @param size about how many rows of each range are in one window
  */
-record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condition period, int size) {
+record Candidates(
+        List<Range> ranges,
+        @Nullable Instant from,
+        @Nullable Instant until,
+        int size) {
 
     /** The size of a window whose rows lie next to each other on disk. */
     private static final int ADJACENT_WINDOW_SIZE = 10_000;
@@ -46,11 +49,14 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     /** {@code table} has the columns {@link #ID} and {@link #AT}. {@code last}: the window's oldest row; null if no window follows. */
     record Window(Table<?> table, @Nullable PageCursor last) {}
 
-    /** A range of one index. Either the index orders its rows by time, or they are few enough to sort. */
-    record Range(Table<?> index, Condition condition) {
+    /**
+     * A range of one index. Either the index orders its rows by {@code time}, or they are few enough to sort. {@code id} is the refund's id
+     * in those rows, which breaks ties.
+     */
+    record Range(Table<?> index, Condition condition, Field<Instant> time, Field<Long> id) {
 
         Range(String index, Condition condition) {
-            this(REFUND_JOBS.forceIndex(index), condition);
+            this(REFUND_JOBS.forceIndex(index), condition, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID);
         }
     }
 
@@ -68,9 +74,12 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
             return byRequestTime(filter, List.of(ofBatch), ADJACENT_WINDOW_SIZE);
         }
         if (filter.paidOnly()) {
-            Range booked = new Range(OUTFLOWS.forceIndex("ix_outflows_booked"), OUTFLOWS.BOOKED_AT.isNotNull());
-            Condition period = within(OUTFLOWS.BOOKED_AT, filter.from(), filter.until());
-            return new Candidates(List.of(booked), OUTFLOWS.BOOKED_AT, OUTFLOWS.JOB_ID, period, ADJACENT_WINDOW_SIZE);
+            Range booked = new Range(
+                    OUTFLOWS.forceIndex("ix_outflows_booked"),
+                    OUTFLOWS.BOOKED_AT.isNotNull(),
+                    OUTFLOWS.BOOKED_AT,
+                    OUTFLOWS.JOB_ID);
+            return new Candidates(List.of(booked), filter.from(), filter.until(), ADJACENT_WINDOW_SIZE);
         }
         List<Range> narrower = rangesByCallerAndState(filter);
         return narrower.isEmpty()
@@ -82,8 +91,7 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
     // With paidOnly the filter's period is about when refunds were paid. Its start is then not applied to the request
     // time, because a refund may have been requested long before it was paid.
     private static Candidates byRequestTime(RefundFilter filter, List<Range> ranges, int size) {
-        Condition period = within(REFUND_JOBS.CREATED_AT, filter.paidOnly() ? null : filter.from(), filter.until());
-        return new Candidates(ranges, REFUND_JOBS.CREATED_AT, REFUND_JOBS.ID, period, size);
+        return new Candidates(ranges, filter.paidOnly() ? null : filter.from(), filter.until(), size);
     }
 
     // The index is forced, because otherwise the server may read all of the caller's refunds to save a sort.
@@ -111,29 +119,32 @@ record Candidates(List<Range> ranges, Field<Instant> time, Field<Long> id, Condi
 
     /** The next window of refunds older than {@code after}; the newest window if {@code after} is null. */
     Window window(DSLContext sql, @Nullable PageCursor after) {
-        Condition rest = period.and(PageCursor.olderThan(after, time, id));
         PageCursor last = ranges.stream()
-                .flatMap(
-                        range -> sql
-                                .fetch(selectTimeAndId(range, rest)
-                                        .orderBy(time.desc(), id.desc())
-                                        .limit(1)
-                                        .offset(size))
-                                .stream())
+                .flatMap(range -> sql
+                        .fetch(selectOlderThan(range, after)
+                                .orderBy(range.time().desc(), range.id().desc())
+                                .limit(1)
+                                .offset(size))
+                        .stream())
                 .map(Records.mapping(PageCursor::new))
                 .max(Comparator.comparing(PageCursor::sortTime).thenComparingLong(PageCursor::id))
                 .orElse(null);
         PageCursor beyond = last == null ? null : new PageCursor(last.sortTime(), last.id() - 1);
         Table<?> table = ranges.stream()
-                .<Select<Record2<Instant, Long>>>map(
-                        range -> selectTimeAndId(range, rest.and(PageCursor.newerThan(beyond, time, id))))
+                .<Select<Record2<Instant, Long>>>map(range ->
+                        selectOlderThan(range, after).and(PageCursor.newerThan(beyond, range.time(), range.id())))
                 .reduce(Select::union)
                 .orElseThrow()
                 .asTable("candidates");
         return new Window(table, last);
     }
 
-    private SelectConditionStep<Record2<Instant, Long>> selectTimeAndId(Range range, Condition part) {
-        return DSL.select(time.as("at"), id.as("id")).from(range.index()).where(range.condition(), part);
+    private SelectConditionStep<Record2<Instant, Long>> selectOlderThan(Range range, @Nullable PageCursor after) {
+        return DSL.select(range.time().as("at"), range.id().as("id"))
+                .from(range.index())
+                .where(
+                        range.condition(),
+                        within(range.time(), from, until),
+                        PageCursor.olderThan(after, range.time(), range.id()));
     }
 }

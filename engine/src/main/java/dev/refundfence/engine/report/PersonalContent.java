@@ -21,6 +21,7 @@ import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.RollingScan;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.schema.tables.RefundJobs;
 import dev.refundfence.engine.schema.tables.ReviewResolutions;
@@ -283,6 +284,10 @@ public final class PersonalContent {
                         .map(column -> DSL.val(row.get(column), column))
                         .toList());
                 sql.execute("CALL {0}({1})", DSL.name(procedureName()), key);
+            }
+            if (table.equals(REFUND_JOBS) && !rows.isEmpty()) {
+                MetadataIndex.erase(
+                        sql, rows.stream().map(row -> row.get(REFUND_JOBS.ID)).toList());
             }
             return rows.size();
         }

@@ -141,6 +141,7 @@ public record RefundDetails(
             @Nullable Long movedMinor,
             @Nullable Long outflow,
             @Nullable String disputeId,
+            @Nullable String toCaller,
             String proposedBy,
             Instant proposedAt,
             @Nullable String approvedBy,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * Selects refunds. A null component selects all, and so does an empty set.
  *
  * @param text an operation key, a payment's id (ours or the provider's), a provider key, a provider's refund id, a bank
- *     reference, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
+ *     reference, a value of a searchable field of metadata, a requested amount in major units, or the number that a key or a payment's id ends in, such as 20377
  *     for {@code order-20377}. Its case is ignored
  * @param currency the requested currency
  * @param paidOnly whether to select only refunds that this service has paid. The period then applies to the time at which they were

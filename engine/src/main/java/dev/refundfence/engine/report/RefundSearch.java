@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.Candidates.Window;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
@@ -28,8 +29,12 @@ import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
-/** Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe. */
-public record RefundSearch(Transactions transactions) {
+/**
+ * Finds and lists refunds, for operators and for callers. Each statement reads a bounded number of rows. Thread-safe.
+ *
+ * @param metadataFields the fields of refunds' metadata whose values {@link RefundFilter#text} finds
+ */
+public record RefundSearch(Transactions transactions, List<String> metadataFields) {
     private static final int EXPORT_PAGE_SIZE = 2_000;
 
     // Selects the refunds that another system made, and that a caller has only told us of. Testing attempt = 0 first
@@ -43,6 +48,11 @@ public record RefundSearch(Transactions transactions) {
                                     REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID),
                                     REFUND_TRANSITIONS.CAUSE.eq(TransitionCause.DECLARED)))
                     .gt(0));
+
+    /** A search that finds no refund by its metadata. */
+    public RefundSearch(Transactions transactions) {
+        this(transactions, List.of());
+    }
 
     /**
      * A page of matches, newest first.
@@ -67,7 +77,8 @@ public record RefundSearch(Transactions transactions) {
 
     /** At most {@code limit} matches. {@code after} is null for the first page. */
     public Page page(RefundFilter filter, @Nullable PageCursor after, int limit) {
-        return transactions.read(sql -> SearchPlan.of(sql, filter).page(sql, after, limit));
+        return transactions.read(
+                sql -> SearchPlan.of(sql, filter, metadataFields).page(sql, after, limit));
     }
 
     /**
@@ -76,7 +87,7 @@ public record RefundSearch(Transactions transactions) {
      * @param onlyIfQuick whether to return null if more refunds must be searched than one statement examines
      */
     public @Nullable List<Sum> sums(RefundFilter filter, boolean onlyIfQuick) {
-        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter, metadataFields));
         Map<String, Sum> sums = new TreeMap<>();
         PageCursor next = null;
         do {
@@ -95,7 +106,7 @@ public record RefundSearch(Transactions transactions) {
 
     /** Passes each match to {@code reader}, newest first. No connection is held while it runs, and refunds may change meanwhile. */
     public void forEach(RefundFilter filter, Consumer<RefundWithExtras> reader) {
-        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter));
+        SearchPlan plan = transactions.read(sql -> SearchPlan.of(sql, filter, metadataFields));
         PageCursor next = null;
         do {
             PageCursor after = next;
@@ -107,18 +118,20 @@ public record RefundSearch(Transactions transactions) {
 
     /** The payments whose id at the caller or at the provider is exactly {@code id}. */
     public List<StoredPayment> paymentsWithId(String id) {
-        return transactions.read(sql -> visiblePayments(sql, Set.of(id)));
+        return transactions.read(sql -> visiblePayments(SearchText.payments(sql, Set.of(id))));
     }
 
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsMatchingText(String text) {
-        return transactions.read(sql -> visiblePayments(sql, SearchText.possibleIds(sql, text)));
+        return transactions.read(
+                sql -> visiblePayments(SearchText.paymentsMatching(sql, text, SearchText.possibleIds(sql, text))));
     }
 
-    private static List<StoredPayment> visiblePayments(DSLContext sql, Set<String> ids) {
-        return SearchText.payments(sql, ids).stream()
+    private static List<StoredPayment> visiblePayments(List<PaymentsRecord> found) {
+        return found.stream()
                 .filter(payment -> VisibleCallers.isVisible(payment.getCaller()))
                 .map(StoredPayment::of)
+                .filter(stored -> !stored.payment().isMovedAway())
                 .toList();
     }
 
@@ -134,8 +147,8 @@ public record RefundSearch(Transactions transactions) {
      * candidates affects only the speed.
      */
     private record SearchPlan(Candidates candidates, Condition wanted) {
-        static SearchPlan of(DSLContext sql, RefundFilter filter) {
-            SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text());
+        static SearchPlan of(DSLContext sql, RefundFilter filter, List<String> metadataFields) {
+            SearchText text = filter.text() == null ? null : SearchText.of(sql, filter.text(), metadataFields);
             Set<RefundState> states = filter.states();
             String bankReference = filter.ids().bankReference();
             Condition wanted = DSL.and(

@@ -1,10 +1,14 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.schema.Tables.METADATA_INDEX;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.report.Candidates.Range;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.math.BigDecimal;
@@ -30,7 +34,7 @@ import org.jooq.TableField;
 import org.jooq.impl.DSL;
 
 /**
- * Turns the text of the operators' search box into SQL, trying it as an id, a bank reference and an amount. {@code matches} selects the
+ * Turns the text of the operators' search box into SQL, trying it as an id, a bank reference, a value of metadata and an amount. {@code matches} selects the
  * matching rows of {@code refund_jobs}, which all lie in the index {@code ranges}.
  */
 record SearchText(List<Range> ranges, Condition matches) {
@@ -50,16 +54,29 @@ record SearchText(List<Range> ranges, Condition matches) {
                     currency -> Math.max(0, currency.getDefaultFractionDigits()),
                     Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
 
-    static SearchText of(DSLContext sql, String text) {
+    static SearchText of(DSLContext sql, String text, List<String> metadataFields) {
         Set<String> ids = possibleIds(sql, text);
         Condition named = REFUND_JOBS.ID.in(refundIdsMatching(sql, text, ids));
         List<Range> ranges = new ArrayList<>(List.of(new Range("PRIMARY", named)));
         List<Condition> matches = new ArrayList<>(List.of(named));
-        for (PaymentsRecord payment : payments(sql, ids)) {
+        for (PaymentsRecord payment : paymentsMatching(sql, text, ids)) {
             Condition ofPayment =
                     REFUND_JOBS.CALLER.eq(payment.getCaller()).and(REFUND_JOBS.PAYMENT_ID.eq(payment.getPaymentId()));
             ranges.add(new Range("ix_refund_jobs_payment", ofPayment));
             matches.add(ofPayment);
+        }
+        for (String field : metadataFields) {
+            Condition ofEntry = METADATA_INDEX.ENTRY_HASH.eq(MetadataIndex.hash(field, text));
+            ranges.add(new Range(
+                    METADATA_INDEX.forceIndex("ix_metadata_index_entry"),
+                    ofEntry,
+                    METADATA_INDEX.CREATED_AT,
+                    METADATA_INDEX.JOB_ID));
+            // A count, because for EXISTS the server may first read all refunds that have this value.
+            matches.add(DSL.field(DSL.selectCount()
+                            .from(METADATA_INDEX.forceIndex("PRIMARY"))
+                            .where(METADATA_INDEX.JOB_ID.eq(REFUND_JOBS.ID), ofEntry))
+                    .gt(0));
         }
         for (Amount amount : possibleAmounts(text)) {
             Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
@@ -118,6 +135,32 @@ record SearchText(List<Range> ranges, Condition matches) {
                 .where(PAYMENTS.CALLER.in(callers(sql)), PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
+    }
+
+    /**
+     * The {@link #payments} with these ids, and those that the text names in another way: by an alias such as Stripe's {@code ch_1}, or by
+     * the provider's id of money that left without a refund of ours, such as a dashboard refund.
+     */
+    static List<PaymentsRecord> paymentsMatching(DSLContext sql, String text, Set<String> ids) {
+        List<PaymentsRecord> namedOtherwise = sql.select(PAYMENTS.fields())
+                .from(PAYMENT_ALIASES)
+                .straightJoin(PAYMENTS)
+                .on(
+                        PAYMENTS.PROVIDER.eq(PAYMENT_ALIASES.PROVIDER),
+                        PAYMENTS.PROVIDER_ACCOUNT.eq(PAYMENT_ALIASES.PROVIDER_ACCOUNT),
+                        PAYMENTS.PROVIDER_PAYMENT_ID.eq(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID))
+                .where(PAYMENT_ALIASES.ALIAS.in(caseVariantsIn(sql, PAYMENT_ALIASES.ALIAS, text)))
+                .union(DSL.select(PAYMENTS.fields())
+                        .from(OUTFLOWS.forceIndex("uk_outflows_once"))
+                        .straightJoin(PAYMENTS)
+                        .on(PAYMENTS.CALLER.eq(OUTFLOWS.CALLER), PAYMENTS.PAYMENT_ID.eq(OUTFLOWS.PAYMENT_ID))
+                        .where(
+                                OUTFLOWS.REFERENCE.in(caseVariantsIn(sql, OUTFLOWS.REFERENCE, text)),
+                                OUTFLOWS.JOB_ID.isNull()))
+                .fetchInto(PAYMENTS);
+        return Stream.concat(payments(sql, ids).stream(), namedOtherwise.stream())
+                .distinct()
+                .toList();
     }
 
     // The names of all callers. The unique indexes of payments and refunds begin with the caller, so a search by id can

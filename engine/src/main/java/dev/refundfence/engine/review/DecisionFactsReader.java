@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review;
 
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -7,14 +9,17 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;
@@ -22,6 +27,7 @@ import dev.refundfence.engine.fence.RefundsWithoutPayment;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.LoadedDetails;
+import dev.refundfence.engine.review.rules.MoveRules;
 import dev.refundfence.engine.review.rules.PaymentUnderReview;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.RefundUnderReview;
@@ -32,6 +38,7 @@ import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -90,8 +97,34 @@ final class DecisionFactsReader {
     /** Loads what an operator's details name. */
     LoadedDetails readDetails(DecisionFacts facts, Details details) {
         return rows.job() == null
-                ? new LoadedDetails(details, null, readSendsOfRefundPaidBy(facts.outflow(details.outflow())))
-                : new LoadedDetails(details, readProviderRefund(details.providerRefundId()), null);
+                ? new LoadedDetails(
+                        details,
+                        null,
+                        readSendsOfRefundPaidBy(facts.outflow(details.outflow())),
+                        readMove(details.toCaller()))
+                : new LoadedDetails(details, readProviderRefund(details.providerRefundId()), null, null);
+    }
+
+    /** Locks the other caller's payment of the same id, if there is one. So only a decision may name a caller, and no display. */
+    private MoveRules.@Nullable Facts readMove(@Nullable Caller to) {
+        if (to == null) {
+            return null;
+        }
+        LockedPayment sameId = LockedPayment.lock(sql, to.value(), payment.getPaymentId());
+        return new MoveRules.Facts(
+                VisibleCallers.isVisible(to.value()),
+                sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway(),
+                sql.fetchExists(
+                        BATCH_VERDICTS
+                                .forceIndex("ix_batch_verdicts_payment")
+                                .join(BATCHES)
+                                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID)),
+                        BATCH_VERDICTS.PAYMENT_ID.eq(payment.getPaymentId()),
+                        BATCH_VERDICTS.WAITING_AT.isNotNull(),
+                        BATCHES.CALLER.eq(payment.getCaller()),
+                        BATCHES.STARTED_AT.isNotNull(),
+                        BATCHES.ENDED_AT.isNull()),
+                LostCommits.read(sql, payment).mayLackRefunds());
     }
 
     /** Whether the account has a refund whose payment is still unknown, and which a payment read at {@code askedAt} may have missed. */
@@ -116,7 +149,8 @@ final class DecisionFactsReader {
                 payment.getProvider(),
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
                 payment.getOutsideMinor(),
-                PaymentTables.toPayment(payment).query(requestedMinor, null, null));
+                PaymentTables.toPayment(payment).query(requestedMinor, null, null),
+                PaymentTables.toPayment(payment).isMovedAway());
     }
 
     private List<DecisionFacts.Case> readCases() {

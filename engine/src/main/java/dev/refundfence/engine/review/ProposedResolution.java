@@ -43,7 +43,9 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setStatus(ProposalStatus.WAITING);
         row.setResolution(proposal.resolution());
         Money amount = Objects.requireNonNull(facts.amountAtStake(details));
-        row.setEffect(effect.text(amount));
+        Caller to = details.toCaller();
+        row.setToCaller(to == null ? null : to.value());
+        row.setEffect(effect.text(amount) + (to == null ? "" : " to " + to));
         row.setEffectKind(effect);
         row.setEffectMinor(amount.minor());
         row.setEffectCurrency(amount.currency());
@@ -120,7 +122,8 @@ record ProposedResolution(ReviewResolutionsRecord row) {
                 row.getMovedCurrency(),
                 row.getOutflowId(),
                 row.getCaseId(),
-                row.getDisputeId());
+                row.getDisputeId(),
+                row.getToCaller() == null ? null : new Caller(row.getToCaller()));
     }
 
     void writeAuditLog(

@@ -3,6 +3,7 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.Disputes;
@@ -17,6 +18,7 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SameDebt;
 import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
@@ -72,12 +74,32 @@ record ResolutionEffects(
             case RECORD_TRANSFER -> saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
             case ACCEPT_DIFFERENCE -> acceptCase(row.getCaseId());
             case CLOSE_DISPUTE -> closeDispute(row.getDisputeId(), row.getMovedMinor());
+            case MOVE_PAYMENT -> movePayment(Objects.requireNonNullElse(approver, row.getProposedBy()));
             default ->
                 applyToRefund(
                         Objects.requireNonNull(locked),
                         row.getProposedBy() + (approver == null ? "" : ", approved by " + approver));
         }
         return new Applied(row.getId(), false);
+    }
+
+    /** The audit log has the proposal and its approval under the old caller, so the new caller's payment gets an entry too. */
+    private void movePayment(String operator) {
+        ReviewResolutionsRecord row = proposed.row();
+        payment().moveTo(new Caller(row.getToCaller()), row.getId());
+        var moved = new OperatorActions.ActionTarget(
+                row.getToCaller(),
+                null,
+                row.getPaymentId(),
+                rules.facts().payment().captured());
+        OperatorActions.record(
+                sql(),
+                new OperatorActions.Action(
+                        operator,
+                        OperatorActions.Kind.MOVE_PAYMENT,
+                        moved,
+                        row.getCaller() + " → " + row.getToCaller(),
+                        null));
     }
 
     private void acceptCase(long caseId) {
@@ -161,7 +183,13 @@ record ResolutionEffects(
                 storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
                 decided.closeAsAlreadyPaid();
             }
-            case SEND, CONFIRM_OUTFLOW, DISMISS_OUTFLOW, RECORD_TRANSFER, ACCEPT_DIFFERENCE, CLOSE_DISPUTE ->
+            case SEND,
+                    CONFIRM_OUTFLOW,
+                    DISMISS_OUTFLOW,
+                    RECORD_TRANSFER,
+                    ACCEPT_DIFFERENCE,
+                    CLOSE_DISPUTE,
+                    MOVE_PAYMENT ->
                 throw new IllegalStateException(proposed.resolution().word() + " changes no refund's state");
         }
     }

@@ -134,6 +134,11 @@ public record LostCommits(
                 payment.getIdCorrectedAt());
     }
 
+    /** Whether commits are lost, and operators have not yet vouched that the callers have repeated their requests. */
+    public boolean mayLackRefunds() {
+        return check == LossCheck.FAILED || (lostUntil != null && epoch > webhookGapClosedEpoch);
+    }
+
     // This instance may send only during a short lease that starts with each check of the database for lost commits.
     private static LossCheck lossCheck(Witnesses witnesses, long serverStart) {
         if (witnesses.hasUncheckedRestart(serverStart)) {

@@ -20,7 +20,9 @@ public enum MoneyEffect implements LowerCaseEnum {
     ACCEPT,
     WIN,
     LOSE,
-    RECORD;
+    RECORD,
+    /** Gives the payment to another caller. */
+    MOVE;
 
     /** The text that an approval must repeat, such as {@code book 15.00 EUR}. */
     public String text(Money amount) {

@@ -33,7 +33,9 @@ public enum Resolution implements ProposalKind {
     CLOSE_DISPUTE,
 
     /** Record a bank transfer already made, without the checks of {@link #PAID_ANOTHER_WAY}. It lowers the balance even before approval. */
-    RECORD_TRANSFER;
+    RECORD_TRANSFER,
+    /** The payment was registered for the wrong caller, and none of its refunds was sent. Another caller gets it, under the same id. */
+    MOVE_PAYMENT;
 
     public boolean recordsTransfer() {
         return this == PAID_ANOTHER_WAY || this == RECORD_TRANSFER;
@@ -41,7 +43,8 @@ public enum Resolution implements ProposalKind {
 
     public boolean isAboutPayment() {
         return switch (this) {
-            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, CLOSE_DISPUTE, RECORD_TRANSFER -> true;
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW, ACCEPT_DIFFERENCE, CLOSE_DISPUTE, RECORD_TRANSFER, MOVE_PAYMENT ->
+                true;
             default -> false;
         };
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.Fence;
@@ -196,6 +197,11 @@ class SchemaTest {
                         (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
             old.asOwner("DROP TABLE waiting_files");
             old.asOwner("DROP TABLE commit_counters");
+            old.asOwner("DROP TABLE metadata_index, payment_aliases");
+            old.asOwner("ALTER TABLE review_resolutions DROP COLUMN to_caller");
+            old.asOwner(
+                    "UPDATE refund_jobs SET metadata = JSON_OBJECT('e.Mail', ' Zoë@Example.com', 'n', '7') WHERE id = "
+                            + callers);
             old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at, DROP COLUMN moves");
             old.asOwner("ALTER TABLE heartbeats DROP COLUMN server, DROP COLUMN written_off_at");
             old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");
@@ -244,6 +250,12 @@ class SchemaTest {
             assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
             assertThat(PaymentTables.asksForAll(old.rows.job(callers))).isTrue();
             assertThat(PaymentTables.asksForAll(old.rows.job(operators))).isFalse();
+            List<String> indexed = old.transactions.read(
+                    sql -> sql.fetch("SELECT entry_hash FROM metadata_index WHERE job_id = " + callers)
+                            .getValues(0, String.class));
+            assertThat(indexed)
+                    .containsExactlyInAnyOrder(
+                            MetadataIndex.hash("e.Mail", "ZOË@example.com"), MetadataIndex.hash("n", "7"));
             List<String> waitingAt =
                     old.transactions.read(sql -> sql.fetch("SELECT waiting_at FROM batch_verdicts ORDER BY line")
                             .getValues(0, String.class));

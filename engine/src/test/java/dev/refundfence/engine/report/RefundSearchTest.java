@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
@@ -38,7 +39,7 @@ class RefundSearchTest {
     @BeforeAll
     static void fill() {
         store = StoreFixture.shared();
-        search = new RefundSearch(store.transactions);
+        search = new RefundSearch(store.transactions, List.of("email", "channel"));
         store.rows.execute("""
                 INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account,
                     provider_key, amount_minor, currency, state, next_action, provider_refund_id, created_at,
@@ -68,6 +69,14 @@ class RefundSearchTest {
                 INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
                     is_proof, payload, received_at, bank_reference)
                 VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
+        index("email", "Jane@example.com", "operation_key = 'r-41'");
+        index("note", "unsearchable", "operation_key = 'r-41'");
+        index("channel", "web", "id % 4 = 0");
+    }
+
+    private static void index(String field, String value, String refunds) {
+        store.rows.execute("INSERT INTO metadata_index SELECT id, '" + MetadataIndex.hash(field, value)
+                + "', created_at FROM refund_jobs WHERE " + refunds);
     }
 
     @AfterAll
@@ -107,6 +116,9 @@ class RefundSearchTest {
             R-41                          | r-41
             RE_41                         | r-41
             Key41                         | r-41
+            jane@EXAMPLE.com              | r-41
+            jane@example                  |
+            unsearchable                  |
             r-4%                          |
             ' OR 1=1 --                   |
             999999999999999999999999      |
@@ -129,6 +141,18 @@ class RefundSearchTest {
         assertThat(search.paymentsWithId("pi_kioskpay-3"))
                 .singleElement()
                 .satisfies(found -> assertThat(found.payment().caller().value()).isEqualTo("kiosk"));
+    }
+
+    @Test
+    void common_value_of_metadata_is_searched_a_window_at_a_time_and_no_match_is_lost() {
+        List<String> found = new ArrayList<>();
+        search.forEach(text("web"), match -> found.add(match.refund().operationKey()));
+
+        List<String> expected = store.transactions.read(sql -> sql.fetch(
+                        "SELECT operation_key FROM refund_jobs WHERE id % 4 = 0 ORDER BY created_at DESC, id DESC")
+                .getValues(0, String.class));
+        assertThat(found).isEqualTo(expected);
+        assertThat(search.page(text("web"), null, expected.size()).items()).hasSizeLessThan(expected.size() / 2);
     }
 
     @Test

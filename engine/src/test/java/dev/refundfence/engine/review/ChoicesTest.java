@@ -10,6 +10,7 @@ import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
 import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -78,9 +79,9 @@ class ChoicesTest {
         returned          | paid_another_way*
         failed but paid   | confirm_succeeded paid_another_way:OUTFLOW_COUNTS
         failed, suspect   | already_paid* both_owed* paid_another_way:MAY_BE_PAID
-        payment           | record_transfer*
-        payment, hint     | confirm_outflow* dismiss_outflow* record_transfer*
-        payment, exceeded | dismiss_outflow* accept_difference* record_transfer*
+        payment           | record_transfer* move_payment*
+        payment, hint     | confirm_outflow* dismiss_outflow* record_transfer* move_payment*
+        payment, exceeded | dismiss_outflow* accept_difference* record_transfer* move_payment*
         """)
     void every_offered_choice_is_accepted_and_every_other_is_refused_as_announced(String scene, String expected) {
         Subject subject = subject(scene);
@@ -150,6 +151,7 @@ class ChoicesTest {
                                 : standing.cases().getFirst().id());
             case CLOSE_DISPUTE -> ProposalDetails.ofDispute("none", null);
             case RECORD_TRANSFER -> new Details(null, 700L, null, null, null, null);
+            case MOVE_PAYMENT -> Details.forMoveTo(new Caller("outlet"));
             default -> Details.NONE;
         };
         return desk.propose(desk.proposal(subject, resolution, details, "ann"));

@@ -21,6 +21,8 @@ import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.PersonalContent.ErasureResult;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.ReviewFixture;
@@ -91,7 +93,8 @@ class PersonalContentTest {
         Map<String, List<Object>> after = columns();
         assertThat(before.keySet())
                 .filteredOn(column -> !OF_A_PAYMENT.contains(column)
-                        && !column.matches(".*content_since|batch_lines.cells|heartbeats.*|commit_counters.*"))
+                        && !column.matches(
+                                ".*content_since|metadata_index.*|batch_lines.cells|heartbeats.*|commit_counters.*"))
                 .allSatisfy(column -> assertThat(after.get(column)).as(column).containsAll(before.get(column)));
     }
 
@@ -130,6 +133,29 @@ class PersonalContentTest {
         assertThat(content.eraseNextExpired()).isPositive();
         assertThat(columnsWithTheName()).isEmpty();
         assertThat(content.eraseNextExpired()).isZero();
+    }
+
+    @Test
+    void neither_erased_nor_expired_metadata_is_found() {
+        ValidRefundRequest erased = paid();
+        ValidRefundRequest other = paid();
+        assertThat(keysFoundByName()).hasSize(2);
+
+        erase(erased.paymentId());
+        assertThat(keysFoundByName()).containsExactly(other.key().operationKey().value());
+
+        content.eraseNextExpired();
+        assertThat(keysFoundByName()).isEmpty();
+        assertThat(columns().getOrDefault("metadata_index.entry_hash", List.of()))
+                .isEmpty();
+    }
+
+    private List<String> keysFoundByName() {
+        var byName = new RefundFilter(NAME, Set.of(), null, null, null, false, null, null, RefundFilter.Ids.ANY);
+        return new RefundSearch(store.transactions, List.of("customer"))
+                .page(byName, null, 10).items().stream()
+                        .map(found -> found.refund().operationKey())
+                        .toList();
     }
 
     @Test

@@ -9,12 +9,14 @@ import dev.refundfence.app.desk.refund.Timeline;
 import dev.refundfence.app.desk.review.DecisionForm;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.RefundFilter;
@@ -31,8 +33,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +64,7 @@ class PaymentController {
     private final Resolutions resolutions;
     private final ReviewService service;
     private final Registrations registrations;
+    private final Set<String> callers;
 
     PaymentController(
             PaymentQueries payments,
@@ -67,7 +72,9 @@ class PaymentController {
             RefundSearch refunds,
             Resolutions resolutions,
             ReviewService service,
-            Registrations registrations) {
+            Registrations registrations,
+            RefundsProperties properties) {
+        this.callers = properties.callers().keySet();
         this.registrations = registrations;
         this.resolutions = resolutions;
         this.service = service;
@@ -100,8 +107,8 @@ class PaymentController {
         DecisionForm form = DecisionForm.of(fields);
         String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome =
-                    service.applyOrPropose(payment, form.toResolutionBody(currency), user.name());
+            ReviewService.Outcome outcome = service.applyOrPropose(
+                    payment, form.toResolutionBody(currency).requireKnownCaller(callers), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
@@ -136,14 +143,17 @@ class PaymentController {
                 .addObject("parts", barParts(details.stored(), reviewState))
                 .addObject(
                         "canLookUp",
-                        registrations.canLookUp(
-                                details.stored().payment().providerRef().provider()))
+                        !details.stored().payment().isMovedAway()
+                                && registrations.canLookUp(
+                                        details.stored().payment().providerRef().provider()))
                 .addObject(
                         "disputedMinor",
                         disputedMinor(reviewState, details.stored().payment().captured()))
                 .addObject("standing", reviewState)
                 .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)
+                .addObject("otherCallers", otherCallers(payment.caller()))
+                .addObject("movedTo", movedTo(details))
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
                 .addObject("form", form.withChoiceClearedIfOutdated(reviewState))
@@ -176,6 +186,23 @@ class PaymentController {
                         .thenComparing(outflow -> outflow.operationKey() != null))
                 .limit(PAGE_SIZE)
                 .toList();
+    }
+
+    /** The callers to which this operator may move the payment. */
+    private List<String> otherCallers(Caller owner) {
+        return callers.stream()
+                .filter(caller -> !caller.equals(owner.value()) && VisibleCallers.isVisible(caller))
+                .sorted()
+                .toList();
+    }
+
+    /** The caller to which the payment was moved; null if it is still this caller's. */
+    private static @Nullable String movedTo(PaymentQueries.Details details) {
+        return details.resolutions().reversed().stream()
+                .filter(decision -> details.stored().payment().isMovedAway() && decision.appliedAt() != null)
+                .flatMap(decision -> Stream.ofNullable(decision.toCaller()))
+                .findFirst()
+                .orElse(null);
     }
 
     private static Subject.OfPayment paymentSubject(String caller, String id) {

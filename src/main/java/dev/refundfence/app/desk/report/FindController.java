@@ -6,6 +6,7 @@ import dev.refundfence.app.desk.page.DayRange;
 import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.report.RefundDetails;
@@ -27,22 +28,42 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.ModelMap;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
-/** Finds refunds and payments, adds them up and exports them. */
+/**
+ * Finds refunds and payments, adds them up and exports them. The searched text may be personal, so the form posts it as {@code q}, and every
+ * address carries it encrypted, as {@code search}. A link may give an id as {@code q}.
+ */
 @Controller
 public class FindController {
 
     private static final String PATH = "/desk/find";
     private static final int PAGE_SIZE = 50;
     private static final List<String> FILTER_NAMES = List.of(
-            "q", "state", "provider", "caller", "batch", "currency", "when", "from", "to", "zone", "after", "sums");
+            "q",
+            "search",
+            "state",
+            "provider",
+            "caller",
+            "batch",
+            "currency",
+            "when",
+            "from",
+            "to",
+            "zone",
+            "after",
+            "sums");
+    // Leaves out e-mail addresses and whole names, which must not get into the address of the look-up.
+    private static final Pattern MAY_BE_PROVIDER_ID = Pattern.compile("[\\w/:-]+");
     private static final List<String> CSV_COLUMNS = List.of(
             "caller",
             "operation_key",
@@ -63,8 +84,10 @@ public class FindController {
     private final RefundSearch search;
     private final Providers providers;
     private final CsvExports exports;
+    private final SearchTokens tokens;
 
-    FindController(RefundSearch search, Providers providers, CsvExports exports) {
+    FindController(RefundSearch search, Providers providers, CsvExports exports, SearchTokens tokens) {
+        this.tokens = tokens;
         this.search = search;
         this.providers = providers;
         this.exports = exports;
@@ -108,25 +131,49 @@ public class FindController {
         }
     }
 
+    /** Reads nothing from the database, because a POST gets the connections of requests that write. */
+    @PostMapping(PATH)
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    String submit(@RequestParam Map<String, String> fields, CurrentUser user) {
+        Map<String, String> parameters = new LinkedHashMap<>(fields);
+        parameters.remove("_csrf");
+        return "redirect:" + parseFilters(parameters, user).toUrl(PATH);
+    }
+
     @GetMapping(PATH)
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView find(@RequestParam Map<String, String> parameters, CurrentUser user) {
-        ListFilters given = ListFilters.of(parameters, FILTER_NAMES);
+        ListFilters given = parseFilters(parameters, user);
+        String text = searchedText(given, user);
         ModelMap model = new ModelMap();
         DayRange days = DayRange.of(given, user.zone());
         ListFilters query = days.addToFilters(given).with("after", "").with("sums", "");
-        RefundFilter filter = toRefundFilter(query, days);
+        RefundFilter filter = toRefundFilter(text, query, days);
         PageCursor after = given.after();
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
+        List<StoredPayment> payments = text == null || after != null ? List.of() : search.paymentsMatchingText(text);
+        boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
+        String onlyMatch = isOnlyText && next == null ? linkToOnlyMatch(payments, page.items(), user) : null;
+        if (onlyMatch != null) {
+            return new ModelAndView("redirect:" + onlyMatch);
+        }
         model.addAttribute("query", query)
+                .addAttribute("text", text)
+                .addAttribute("isOnlyText", isOnlyText)
+                .addAttribute(
+                        "providerId",
+                        text != null && MAY_BE_PROVIDER_ID.matcher(text).matches() ? text : null)
+                .addAttribute("metadataFields", search.metadataFields())
+                .addAttribute("payments", payments)
                 .addAttribute("days", days)
                 .addAttribute("givenBack", filter.paidOnly())
                 .addAttribute("shortcuts", periodLinks(user))
                 .addAttribute(
                         "isFiltered",
-                        !query.with("q", "").with("zone", "").values().isEmpty()
+                        !query.with("search", "").with("zone", "").values().isEmpty()
                                 && !periodLinks(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("callers", search.callers())
@@ -143,11 +190,47 @@ public class FindController {
                         "older", next == null ? null : query.withCursor(next).toUrl(PATH))
                 .addAttribute("searchedTo", next != null && page.items().size() < PAGE_SIZE ? next.sortTime() : null);
         if (after == null) {
-            model.addAttribute(
-                    "payments", filter.text() == null ? List.of() : search.paymentsMatchingText(filter.text()));
             model.addAttribute("totals", totalsByCurrency(search.sums(filter, given.get("sums") == null)));
         }
         return new ModelAndView("find", model);
+    }
+
+    /** The filters, with a text that is given as {@code q} encrypted. */
+    private ListFilters parseFilters(Map<String, String> parameters, CurrentUser user) {
+        // A token is longer than a filter may be.
+        Map<String, String> others = new LinkedHashMap<>(parameters);
+        String token = Objects.requireNonNullElse(others.remove("search"), "");
+        ListFilters given = ListFilters.of(others, FILTER_NAMES);
+        String text = given.get("q");
+        return given.with("q", "").with("search", text == null ? token : tokens.encrypt(text, user));
+    }
+
+    private @Nullable String searchedText(ListFilters query, CurrentUser user) {
+        String token = query.get("search");
+        return token == null ? null : tokens.decrypt(token, user);
+    }
+
+    /**
+     * Null unless all matches belong to one payment. The link is to that payment's page, or to the refund's page if the text has found one
+     * refund and not its payment, as a bank reference does.
+     */
+    private static @Nullable String linkToOnlyMatch(
+            List<StoredPayment> payments, List<RefundWithExtras> refunds, CurrentUser user) {
+        if (payments.isEmpty() && refunds.size() == 1) {
+            RefundDetails.Refund refund = refunds.getFirst().refund();
+            return user.refundLink(refund.caller(), refund.operationKey());
+        }
+        List<String> links = Stream.concat(
+                        payments.stream()
+                                .map(StoredPayment::payment)
+                                .map(payment ->
+                                        user.paymentLink(payment.caller().value(), payment.paymentId())),
+                        refunds.stream()
+                                .map(RefundWithExtras::refund)
+                                .map(refund -> user.paymentLink(refund.caller(), refund.paymentId())))
+                .distinct()
+                .toList();
+        return links.size() == 1 ? links.getFirst() : null;
     }
 
     @GetMapping(PATH + ".csv")
@@ -155,13 +238,15 @@ public class FindController {
     @CallerScoped
     void export(@RequestParam Map<String, String> parameters, CurrentUser user, HttpServletResponse response)
             throws IOException {
-        ListFilters query = ListFilters.of(parameters, FILTER_NAMES);
+        ListFilters query = parseFilters(parameters, user);
+        String text = searchedText(query, user);
         DayRange days = DayRange.of(query, user.zone());
-        RefundFilter filter = toRefundFilter(query, days);
+        RefundFilter filter = toRefundFilter(text, query, days);
         exports.export(
                 user,
                 "refunds",
-                query,
+                // The audit log keeps the filters for ever, so it gets no text that an erasure would have to find.
+                query.with("search", text == null ? "" : "hidden"),
                 response,
                 CSV_COLUMNS,
                 csv -> search.forEach(filter, found -> csv.row(csvCells(found, days.zone()))));
@@ -191,7 +276,7 @@ public class FindController {
         };
     }
 
-    private static RefundFilter toRefundFilter(ListFilters query, DayRange days) {
+    private static RefundFilter toRefundFilter(@Nullable String text, ListFilters query, DayRange days) {
         Set<RefundState> states = query.parse(
                 "state",
                 word -> word.equals("on_its_way")
@@ -204,7 +289,7 @@ public class FindController {
                 "filter.currency");
         Boolean givenBack = query.parse("when", Map.of("asked", false, "given_back", true)::get, "filter.when");
         return new RefundFilter(
-                query.get("q"),
+                text,
                 states == null ? Set.of() : states,
                 query.get("provider"),
                 query.get("caller"),

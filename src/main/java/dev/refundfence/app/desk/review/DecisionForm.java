@@ -32,7 +32,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * @param version the {@link ReviewState#version} of the facts that the page showed
  * @param amount in major units
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
- * @param selectedId the id of the payout, open question or dispute to which the resolution applies. It is read from the HTML field whose
+ * @param selectedId the id of the payout, open question, dispute or caller to which the resolution applies. It is read from the HTML field whose
  *     name is the chosen resolution
  */
 public record DecisionForm(
@@ -109,7 +109,8 @@ public record DecisionForm(
                 otherCurrency,
                 namesOutflow ? Long.valueOf(selectedId(ID)) : null,
                 chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(selectedId(ID)) : null,
-                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
+                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null,
+                chosen == Resolution.MOVE_PAYMENT ? selectedId(".+") : null);
     }
 
     /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */

@@ -5,6 +5,7 @@ import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.books.Payment;
@@ -20,6 +21,7 @@ import dev.refundfence.http.RequestProblem;
 import java.security.Principal;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -41,8 +43,14 @@ class PaymentReviewController {
     private final PaymentQueries payments;
     private final ReviewService service;
     private final PersonalContent personalContent;
+    private final Set<String> callers;
 
-    PaymentReviewController(PaymentQueries payments, ReviewService service, PersonalContent personalContent) {
+    PaymentReviewController(
+            PaymentQueries payments,
+            ReviewService service,
+            PersonalContent personalContent,
+            RefundsProperties properties) {
+        this.callers = properties.callers().keySet();
         this.payments = payments;
         this.service = service;
         this.personalContent = personalContent;
@@ -117,8 +125,8 @@ class PaymentReviewController {
             @PathVariable String paymentId,
             @RequestBody ResolutionBody body,
             Principal operator) {
-        ReviewService.Outcome outcome =
-                service.applyOrPropose(parsePaymentKey(caller, paymentId), body, operator.getName());
+        ReviewService.Outcome outcome = service.applyOrPropose(
+                parsePaymentKey(caller, paymentId), body.requireKnownCaller(callers), operator.getName());
         return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
     }
 

@@ -142,7 +142,7 @@ class DeskLookUpIT {
         assertThat(ann.follow("lamp-4").text())
                 .contains("Given back €0.00", "by others €45.00 Left €55.00", "cannot be updated from Adyen")
                 .doesNotContain("Update from", "local:");
-        assertThat(ann.open("/desk/find?q=lamp-4").text())
+        assertThat(ann.open("/desk/find?q=lamp-4&caller=antiques").text())
                 .contains("Given back in EUR €0.00", "Refunded earlier by another system €40.00");
         assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text())
                 .doesNotContain("old-1", "old-2");

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.options.ColorScheme;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
@@ -88,7 +89,8 @@ class DeskFindIT {
     }
 
     private static NewRefund refundRequest(int number, long minor, String currency, String reason) {
-        return new NewRefund("return-" + number, "order-" + number, new Money(minor, currency), reason, Map.of());
+        Map<String, String> metadata = Map.of("email", number == 7731 ? "mei.lin@example.com" : "regular@example.com");
+        return new NewRefund("return-" + number, "order-" + number, new Money(minor, currency), reason, metadata);
     }
 
     private static void reportReference(String key, String reference) {
@@ -112,6 +114,33 @@ class DeskFindIT {
                 time,
                 CALLER,
                 "return-" + number));
+    }
+
+    @Test
+    void where_is_my_money_takes_one_search_and_at_most_one_click_also_on_a_phone() {
+        String answer = "What you can tell the customer";
+        for (String held : List.of(" Mei.Lin@example.com ", "order-7731", ARN, "regular@example.com")) {
+            viewer.open("/desk/find").type("Search for", held).press("Search");
+            int clicks = 0;
+            if (!viewer.text().contains(answer)) {
+                viewer.activate(
+                        viewer.page.locator(".found a[href*='/desk/refund?']").first());
+                clicks++;
+            }
+            assertThat(viewer.text()).contains(answer, held.startsWith("regular") ? "return-773" : "return-7731");
+            System.out.println(
+                    "Errand \"where is my money?\" by " + held.strip() + ": 1 person, 1 search, clicks: " + clicks);
+        }
+
+        viewer.open("/desk/find").type("Search for", "regular@example.com").press("Search");
+        assertThat(viewer.assertAccessible().page.url()).doesNotContain("regular");
+        viewer.show(360, ColorScheme.LIGHT);
+        Object hiddenPixels =
+                viewer.page.locator("main .scroll").evaluate("list => list.scrollWidth - list.clientWidth");
+        String onPhone = viewer.picture("find-phone").text();
+        viewer.show(1280, ColorScheme.LIGHT);
+        assertThat(hiddenPixels).isEqualTo(0);
+        assertThat(onPhone).contains("order-7732 €1,299.00");
     }
 
     @Test
@@ -157,11 +186,15 @@ class DeskFindIT {
             ann.open("/desk/find?q=7401+2345+6789+0123+4567+890").enter(SharedStack.VIEWER);
             assertThat(ann.text()).contains("return-7731", ARN).doesNotContain("return-7732");
 
-            assertThat(ann.type("Search for", "order 7733").press("Search").text())
+            assertThat(ann.open("/desk/find")
+                            .type("Search for", "order 7733")
+                            .press("Search")
+                            .text())
                     .contains("Payment order-7733", "return-7733");
             assertThat(ann.open("/desk/find?q=7733&sums=all").text()).contains("in JPY JP¥12,800");
             assertThat(ann.type("Search for", " 1.299,00 € ").press("Search").text())
                     .contains("return-7732");
+            ann.open("/desk/find").type("Search for", "1.299,00 €");
             ann.tabTo(ann.page.getByText("Filters and days"));
             ann.page.keyboard().press("Enter");
             assertThat(ann.select("State", "Failed").press("Search").text()).contains("No refund matches");
@@ -194,8 +227,7 @@ class DeskFindIT {
         viewer.open("/desk/find")
                 .type("Search for", "wallet-order-7735/order-7735")
                 .press("Search");
-        assertThat(viewer.text()).contains("€48.00 was paid, €16.00 could still be refunded", SCRIPT);
-        viewer.follow("order-7735").assertAccessible();
+        viewer.assertAccessible();
 
         assertThat(viewer.text())
                 .contains(

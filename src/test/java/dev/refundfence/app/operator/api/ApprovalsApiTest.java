@@ -80,7 +80,17 @@ class ApprovalsApiTest {
                 StoreFixture.staff(Map.of(author, Set.of(OperatorPermissions.Role.REVIEWER)), Map.of()),
                 new DailyLimits(Map.of()));
         var body = new ResolutionBody(
-                "confirm_nothing_moved", fixture.as("bob").version(key), "e", "r", null, null, null, null, null, null);
+                "confirm_nothing_moved",
+                fixture.as("bob").version(key),
+                "e",
+                "r",
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
         var stuck = new Subject.OfRefund(ReviewController.parseRefundKey("desk-shop", key));
         long proposal = ((ResolutionAnswer.AwaitingApproval)
                         before.propose(body.toProposal(stuck, author), Resolutions.DecisionMode.SINGLE))

@@ -137,6 +137,9 @@ public record DecisionFacts(
         if (job != null) {
             return details.movedOrRequested(job.amount());
         }
+        if (details.toCaller() != null) {
+            return payment.captured();
+        }
         Outflow outflow = outflow(details.outflow());
         if (outflow != null) {
             return new Money(books.countedMinor(outflow), currency());

@@ -9,13 +9,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param providerRefund what {@code provider_refund_id} names; null if it is not given, or we have no record of that id
  * @param sendsOfPaidRefund for a decision about the payment, the sends of the refund that {@code outflow} pays; null if it pays none
+ * @param move what decides whether the payment can go to {@code to_caller}; null if that is not given
  */
 public record LoadedDetails(
         Details details,
         @Nullable ProviderRefund providerRefund,
-        @Nullable SendHistory sendsOfPaidRefund) {
+        @Nullable SendHistory sendsOfPaidRefund,
+        MoveRules.@Nullable Facts move) {
 
-    static final LoadedDetails NONE = new LoadedDetails(Details.NONE, null, null);
+    static final LoadedDetails NONE = new LoadedDetails(Details.NONE, null, null, null);
 
     /**
      * A refund at the provider. It may be of any payment of the merchant account.

@@ -8,6 +8,13 @@ import dev.refundfence.provider.PaymentQuery;
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard, in minor units
  * @param query how to fetch the payment from its provider, if the decision needs that
+ * @param isMovedAway whether another caller has the payment now
  */
 public record PaymentUnderReview(
-        String caller, String paymentId, String provider, Money captured, long outsideMinor, PaymentQuery query) {}
+        String caller,
+        String paymentId,
+        String provider,
+        Money captured,
+        long outsideMinor,
+        PaymentQuery query,
+        boolean isMovedAway) {}

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.Resolution;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public record Proposal(
         requirePresentExactlyIf(word, "outflow", namesOutflow, details.outflow());
         requirePresentExactlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());
         requirePresentExactlyIf(word, "dispute_id", resolution == Resolution.CLOSE_DISPUTE, details.disputeId());
+        requirePresentExactlyIf(word, "to_caller", resolution == Resolution.MOVE_PAYMENT, details.toCaller());
         if (!confirmsSuccess && resolution != Resolution.CLOSE_DISPUTE) {
             requirePresentExactlyIf(
                     word, "moved_minor", resolution == Resolution.RECORD_TRANSFER, details.movedMinor());
@@ -64,6 +66,7 @@ public record Proposal(
      * @param outflow the id of one of the payment's refunds, chargebacks or transfers
      * @param caseId the id of one of the payment's questions for operators in {@code cases}
      * @param disputeId the provider's id of an open dispute of the payment
+     * @param toCaller the caller that gets the payment
      */
     public record Details(
             @Nullable String providerRefundId,
@@ -71,9 +74,25 @@ public record Proposal(
             @Nullable String movedCurrency,
             @Nullable Long outflow,
             @Nullable Long caseId,
-            @Nullable String disputeId) {
+            @Nullable String disputeId,
+            @Nullable Caller toCaller) {
 
         public static final Details NONE = new Details(null, null, null, null, null, null);
+
+        /** The details of any decision but {@code move_payment}. */
+        public Details(
+                @Nullable String providerRefundId,
+                @Nullable Long movedMinor,
+                @Nullable String movedCurrency,
+                @Nullable Long outflow,
+                @Nullable Long caseId,
+                @Nullable String disputeId) {
+            this(providerRefundId, movedMinor, movedCurrency, outflow, caseId, disputeId, null);
+        }
+
+        public static Details forMoveTo(Caller caller) {
+            return new Details(null, null, null, null, null, null, caller);
+        }
 
         /** The details of {@code confirm_succeeded} in the refund's own currency. A null {@code movedMinor} means the requested amount. */
         public static Details forConfirmSucceeded(String providerRefundId, @Nullable Long movedMinor) {

@@ -84,7 +84,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
     }
 
     private boolean isApplicable(Resolution resolution) {
-        if (resolution.isAboutPayment() != (facts.job() == null)) {
+        if (resolution.isAboutPayment() != (facts.job() == null)
+                || facts.payment().isMovedAway()) {
             return false;
         }
         return switch (resolution) {
@@ -113,6 +114,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
             case CLOSE_DISPUTE -> facts.disputes().isAnyOpen();
             case RECORD_TRANSFER -> true;
+            case MOVE_PAYMENT -> MoveRules.isNothingSent(facts.books());
         };
     }
 
@@ -146,6 +148,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
                         : new Refused(
                                 Obstacle.NOT_APPLICABLE,
                                 "dispute_id must be the id of an open dispute of this payment");
+            case MOVE_PAYMENT -> MoveRules.refusal(Objects.requireNonNull(loaded.move()));
             default -> null;
         };
     }
@@ -188,6 +191,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
             case DISMISS_OUTFLOW -> refusalToDismissOutflow(loaded.sendsOfPaidRefund());
             case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
+            case MOVE_PAYMENT -> MoveRules.refusalIfRefundIsOpen(facts.books());
             case SEND, LOOK_UP_AGAIN, CONFIRM_OUTFLOW, CLOSE_DISPUTE, RECORD_TRANSFER -> null;
         };
     }
@@ -397,6 +401,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract, Fo
             case ACCEPT_DIFFERENCE -> MoneyEffect.ACCEPT;
             case CLOSE_DISPUTE -> details.movedMinor() == null ? MoneyEffect.WIN : MoneyEffect.LOSE;
             case RECORD_TRANSFER -> MoneyEffect.RECORD;
+            case MOVE_PAYMENT -> MoneyEffect.MOVE;
         };
     }
 

@@ -1,0 +1,191 @@
+package dev.refundfence.engine.review;
+
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.review.ReviewFixture.obstacle;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchFixture;
+import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A payment of 100.00 is registered for the shop, and belongs to the outlet. */
+@Tag("service")
+class MovePaymentTest {
+
+    private static final Caller OUTLET = new Caller("outlet");
+
+    @AutoClose
+    private final BatchFixture batches = new BatchFixture();
+
+    private final StoreFixture store = batches.store;
+    private final ReviewFixture desk = new ReviewFixture(store);
+    private final String payment = store.payment();
+
+    @Test
+    void two_operators_move_it_once_with_what_has_left_it_and_only_its_new_owner_can_refund_it() {
+        desk.outside(payment, 3_000, true);
+        long move = desk.waiting(move());
+        assertThat(desk.standing(payment).effect()).isEqualTo("move 100.00 EUR to outlet");
+        assertThat(obstacle(store.approve(move, "ann"))).isEqualTo(Obstacle.OWN_RESOLUTION);
+
+        assertThat(store.approve(move, "bob")).isEqualTo(new Applied(move, false));
+        assertThat(store.approve(move, "bob")).isEqualTo(new Applied(move, true));
+
+        assertThat(stored(OUTLET).refundableMinor()).isEqualTo(7_000);
+        assertThat(stored(SHOP).refundableMinor()).isZero();
+        assertThat(ask(SHOP))
+                .isEqualTo(new AcceptAnswer.Refused(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE));
+        assertThat(ask(OUTLET)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(desk.standing(payment).choices()).isEmpty();
+        assertThat(store.disputes.reportLoss(SHOP, payment, "dp-1", null, false))
+                .isEmpty();
+        assertThat(desk.reasons()).isEmpty();
+        assertThat(new AuditLog(store.transactions)
+                        .page(new AuditLog.Filter(null, "move_payment", null, null, null), null, 10))
+                .extracting(entry -> entry.operator() + " " + entry.paymentId() + " " + entry.detail())
+                .containsExactly("bob " + payment + " shop → outlet");
+    }
+
+    @Test
+    void disputes_go_with_it_and_it_can_be_moved_back() {
+        desk.dispute(payment, Dispute.Status.OPEN);
+        desk.apply(move());
+        assertThat(stored(OUTLET).disputed()).isTrue();
+        desk.dispute(payment, Dispute.Status.LOST);
+        store.disputes.setDisputed(OUTLET, payment, true);
+
+        desk.apply(desk.proposal(
+                new Subject.OfPayment(OUTLET, payment), Resolution.MOVE_PAYMENT, Details.forMoveTo(SHOP), "ann"));
+
+        assertThat(stored(SHOP).refundableMinor()).isEqualTo(8_500);
+        assertThat(stored(SHOP).disputed()).isTrue();
+        assertThat(stored(OUTLET).payment().isMovedAway()).isTrue();
+    }
+
+    @Test
+    void refund_that_comes_before_the_approval_stops_the_move_until_it_is_cancelled_and_is_then_remembered() {
+        long move = desk.waiting(move());
+        long refund = store.accepted(payment);
+        assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
+
+        store.cancels.cancel(store.rows.key(refund));
+        desk.apply(move());
+
+        PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
+        assertThat(moved.getFirstRefusedAt()).isEqualTo(store.rows.job(refund).getCreatedAt());
+        assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void it_stays_after_a_send_even_a_refused_one_and_after_a_transfer() {
+        String sent = desk.paymentOf(desk.failed());
+        desk.apply(desk.proposal(payment, Resolution.RECORD_TRANSFER, new Details(null, 700L, null, null, null, null)));
+
+        assertThat(List.of(sent, payment))
+                .extracting(id ->
+                        obstacle(desk.propose(desk.proposal(id, Resolution.MOVE_PAYMENT, Details.forMoveTo(OUTLET)))))
+                .containsOnly(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void it_replaces_no_payment_of_the_other_caller() {
+        long move = desk.waiting(move());
+        var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "other-debit");
+        store.paymentIntake.register(new Payment(OUTLET, payment, other, new Money(500, "EUR")));
+
+        assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void approver_must_see_both_callers() {
+        long move = desk.waiting(move());
+        VisibleCallers.limitTo(Set.of(SHOP.value()));
+        try {
+            assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.ROLE_MISSING);
+        } finally {
+            VisibleCallers.reset();
+        }
+    }
+
+    @Test
+    void line_of_a_started_batch_stops_the_move() {
+        batches.approved(List.of(line(1_500L)));
+
+        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.NOT_APPLICABLE);
+    }
+
+    @Test
+    void later_line_for_all_is_refused_and_not_skipped_as_refunded() {
+        desk.apply(move());
+
+        assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))
+                .extracting(LineResult::message)
+                .containsExactly(Payment.MOVED_AWAY_MESSAGE);
+    }
+
+    @Test
+    void after_a_failover_it_stays_until_the_callers_have_repeated_their_requests() {
+        FailoverMonitor watch = store.watch();
+        watch.check();
+        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
+        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.WEBHOOK_GAP);
+        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
+        store.rows.execute(
+                "UPDATE database_identity SET lost_from = lost_from - INTERVAL 3 HOUR, lost_until = lost_until - INTERVAL 3 HOUR");
+        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.WEBHOOK_GAP);
+
+        store.acceptGaps();
+
+        desk.apply(move());
+    }
+
+    private Proposal move() {
+        return desk.proposal(payment, Resolution.MOVE_PAYMENT, Details.forMoveTo(OUTLET));
+    }
+
+    private StoredPayment stored(Caller caller) {
+        return store.payments.find(caller, payment).orElseThrow();
+    }
+
+    private static RefundKey keyOf(Caller caller) {
+        return new RefundKey(caller, new OperationKey("after-the-move"));
+    }
+
+    private AcceptAnswer ask(Caller caller) {
+        return store.acceptances.accept(new ValidRefundRequest(
+                keyOf(caller), payment, new Money(1_000, "EUR"), ValidRefundRequest.Extras.NONE));
+    }
+
+    private BatchLine.Request line(Long minor) {
+        return new BatchLine.Request(new OperationKey("line-1"), payment, minor, "EUR", null, null, Map.of());
+    }
+}

@@ -1,0 +1,36 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.report.RefundSearch;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("service")
+class PaymentAliasTest extends PaymentWithAPast {
+
+    @Test
+    void payment_is_found_by_the_charge_that_a_request_has_named_but_not_by_another_callers_operator() {
+        ask("first", 1_000, payment(charge, null));
+        ask("second", 2_000, payment(charge, null));
+
+        assertThat(found(charge.toUpperCase(Locale.ROOT))).containsExactly(id);
+        VisibleCallers.limitTo(Set.of("outlet"));
+        try {
+            assertThat(found(charge)).isEmpty();
+        } finally {
+            VisibleCallers.reset();
+        }
+    }
+
+    private static List<String> found(String text) {
+        return new RefundSearch(store.transactions)
+                .paymentsMatchingText(text).stream()
+                        .map(stored -> stored.payment().paymentId())
+                        .toList();
+    }
+}

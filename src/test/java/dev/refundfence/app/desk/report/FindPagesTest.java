@@ -1,0 +1,114 @@
+package dev.refundfence.app.desk.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.app.desk.Visitor;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.Map;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Where a search leads, and where its text does not go. */
+@Tag("service")
+class FindPagesTest {
+
+    private final DeskFixture desk = DeskFixture.shared();
+    private final StoreFixture store = desk.store;
+    private final String payment = store.payment();
+
+    private Page search(String text) {
+        return desk.as("ann").open("/desk/find").send("/desk/find", "q", text);
+    }
+
+    private String refundOf(String paymentId, String email) {
+        ValidRefundRequest plain = StoreFixture.request(paymentId, 100);
+        var extras = new ValidRefundRequest.Extras(null, Map.of("email", email), false);
+        store.acceptances.accept(new ValidRefundRequest(plain.key(), paymentId, plain.amount(), extras));
+        store.cancels.cancel(plain.key());
+        return plain.key().operationKey().value();
+    }
+
+    @Test
+    void only_match_opens_at_once_and_an_unknown_id_offers_the_look_up() {
+        assertThat(search(" " + payment + "\u00a0").select("h1").text()).isEqualTo("Payment " + payment);
+
+        var review = new ReviewFixture(store);
+        review.outside(payment, 500, true);
+        String dashboardRefund =
+                review.standing(payment).outflows().getFirst().outflow().reference();
+        assertThat(search(dashboardRefund).select("h1").text()).isEqualTo("Payment " + payment);
+
+        String key = refundOf(payment, payment + "@example.com");
+        assertThat(search(payment + "@Example.com").text()).contains(key, "What you can tell the customer");
+        assertThat(search("ch_unknown").select("a[href$=provider?id=ch_unknown]"))
+                .hasSize(1);
+    }
+
+    @Test
+    void orders_without_refunds_are_shown_with_a_way_to_refund_them() {
+        var other = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "kiosk-" + payment);
+        store.paymentIntake.register(new Payment(new Caller("kiosk"), payment, other, new Money(500, "EUR")));
+
+        Page found = search(payment);
+
+        assertThat(found.select(".order a.button").eachAttr("href"))
+                .containsExactlyInAnyOrder(
+                        "/desk/payment?caller=shop&id=" + payment, "/desk/payment?caller=kiosk&id=" + payment);
+        assertThat(found.select(".empty")).isEmpty();
+    }
+
+    @Test
+    void searched_text_is_in_no_address_and_not_in_the_audit_log_and_its_token_opens_for_nobody_else() {
+        String email = "jane." + payment + "@example.com";
+        String first = refundOf(payment, email);
+        String second = refundOf(store.payment(), email);
+        Visitor vera = new Visitor(desk).logIn("vera");
+
+        String results = vera.post("/desk/find", "q=" + email).location();
+        String nothing = vera.post("/desk/find", "q=jane.nobody@example.com&state=failed")
+                .location();
+
+        assertThat(results + nothing).doesNotContain("jane");
+        String page = vera.get(results).body();
+        assertThat(page).contains(first, second);
+        assertThat((page + vera.get(nothing).body()).replaceAll("value=\"jane[^\"]*\"", ""))
+                .doesNotContain("jane");
+        assertThat(search("jane.nobody@example.com").select("[href*=jane]")).isEmpty();
+        assertThat(vera.get(Jsoup.parse(page).expectFirst("a[href*=find.csv]").attr("href"))
+                        .body())
+                .contains(first, second);
+        assertThat(vera.get("/desk/audit?who=vera&action=export").body())
+                .contains("search=hidden")
+                .doesNotContain("jane");
+        assertThat(desk.as("ann").open(results).text())
+                .contains("another person’s search")
+                .doesNotContain(first, "jane");
+    }
+
+    @Test
+    void moved_payment_is_found_at_its_new_shop() {
+        String page = "/desk/payment?caller=shop&id=" + payment;
+        assertThat(desk.as("ann")
+                        .open(page)
+                        .decide("/desk/payment/decide", "move_payment", "move_payment", "nobody")
+                        .text())
+                .contains("must be a caller that is configured");
+        desk.as("ann").open(page).decide("/desk/payment/decide", "move_payment", "move_payment", "kiosk");
+
+        Page proposal = desk.as("bob").open(page);
+        assertThat(proposal.text()).contains("Move the payment of €100.00", "Move to kiosk");
+        assertThat(proposal.send("/desk/approve").text())
+                .contains("Open it at kiosk")
+                .doesNotContain("Refund this payment");
+
+        assertThat(search(payment).select("input[name=caller]").val()).isEqualTo("kiosk");
+    }
+}
