@@ -76,7 +76,6 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @Configuration(proxyBeanMethods = false)
 @Import({
     RefundQueries.class,
-    RefundSearch.class,
     OutcomeFeed.class,
     PaymentQueries.class,
     AuditLog.class,
@@ -225,6 +224,11 @@ public class StoreConfiguration {
             DailyLimits limits) {
         var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
         return new Resolutions(transactions, contractByProvider(providers), reader::readBeforePaying, staff, limits);
+    }
+
+    @Bean
+    RefundSearch refundSearch(Transactions transactions, RefundsProperties properties) {
+        return new RefundSearch(transactions, properties.desk().searchMetadata());
     }
 
     @Bean

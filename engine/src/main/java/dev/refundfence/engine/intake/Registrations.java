@@ -557,6 +557,11 @@ public final class Registrations {
             }
             throw refusalForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
+        if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
+            payments.addAlias(
+                    new Payment.ProviderRef(ref.provider(), requireGateway(ref).account(), found.providerPaymentId()),
+                    ref.providerPaymentId());
+        }
         if (found != null && found.requests() > 1) {
             readQuota.countMadeRequests(ref.provider(), share * currentRateLimit(ref.provider()), found.requests() - 1);
         }
