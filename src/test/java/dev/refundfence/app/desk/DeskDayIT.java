@@ -61,6 +61,33 @@ class DeskDayIT {
     }
 
     @Test
+    @Order(0)
+    void twenty_equal_reviews_are_settled_together_and_each_is_paid_once() {
+        List<String> keys =
+                IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
+        scene.refundedByHand(keys, AMOUNT);
+        ann.open(scene.page("refund", keys.getFirst())).assertAccessible();
+        ann.open("/desk").takeClicks();
+        bob.takeClicks();
+
+        ann.follow("Decide together for “Other money has left")
+                .activate(ann.page.locator(".selection a").first())
+                .assertAccessible();
+        assertThat(decide(ann, "Both are owed", "Decide the selected")).contains("20 of 20 saved");
+        bob.open("/desk")
+                .follow("Approve together for “Decision waits")
+                .activate(bob.page.locator(".selection a").first());
+        assertThat(bob.text()).contains("Other money: €89.90");
+        assertThat(bob.press("Approve the selected").text()).contains("20 of 20 saved");
+
+        int clicks = ann.takeClicks() + bob.takeClicks();
+        System.out.println("Errand \"settle twenty equal reviews\": " + clicks + " clicks, 2 people");
+        assertThat(clicks).isEqualTo(7);
+        keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
+        assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8990L, 8990L));
+    }
+
+    @Test
     @Order(1)
     void an_open_page_is_told_of_a_change_and_does_not_move() {
         ann.page.clock().install();
@@ -129,7 +156,7 @@ class DeskDayIT {
                         .assertAccessible()
                         .picture("refund-review")
                         .text())
-                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Ask the provider again")
+                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
                 .doesNotContainIgnoringCase("not confirmed");
     }
 
@@ -143,7 +170,7 @@ class DeskDayIT {
         scene.comesBack("return-20102");
         scene.wrongAmount("return-20431", new Money(6450, "GBP"), "Late delivery");
         decide(
-                bob.open(scene.page("decide", "return-20431"))
+                bob.open(scene.page("refund", "return-20431"))
                         .choose("It was paid")
                         .type("Provider’s refund id", "re_3Qx7")
                         .type("Amount paid", "64.50"),
@@ -182,7 +209,7 @@ class DeskDayIT {
         ann.open("/desk").assertAccessible().picture("inbox");
         ann.open("/desk/many?cause=refused_for_now").picture("many");
         ann.open(scene.page("refund", "return-20431")).picture("approve");
-        ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
+        ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").show(1280, ColorScheme.DARK);
         ann.picture("providers")
                 .type("Reason to resume Ledger", "over")
@@ -243,7 +270,7 @@ class DeskDayIT {
                 .press("Reject");
         for (String key : List.of("return-20418", "return-20431")) {
             scene.rightAmount(key);
-            decide(bob.open(scene.page("decide", key)), "Ask the provider again", "Save");
+            decide(bob.open(scene.page("refund", key)), "Ask the provider again", "Save");
             scene.shop.awaitState(key, "succeeded");
         }
         assertThat(ann.open("/desk").text()).contains("Nothing waits for you");

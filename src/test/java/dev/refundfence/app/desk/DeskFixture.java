@@ -199,7 +199,7 @@ public final class DeskFixture implements AutoCloseable {
         return store.rows.job(refund).getPaymentId();
     }
 
-    /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
+    /** The address of the page {@code refund} or {@code approval}. */
     public String page(String name, long refund) {
         return "/desk/" + name + "?caller=shop&key="
                 + key(refund).operationKey().value();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.options.FormData;
 import com.microsoft.playwright.options.RequestOptions;
-import com.microsoft.playwright.options.SelectOption;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
@@ -58,8 +57,7 @@ class DeskIT {
                 .contains("€15.00", "Provider reports another amount", "€15.01", SCRIPT)
                 .doesNotContain("has not been paid yet");
 
-        ann.follow("Decide")
-                .choose("It was paid")
+        ann.choose("It was paid")
                 .type("Provider’s refund id", "re_desk")
                 .type("Amount paid", "1,500")
                 .type("Evidence", SCRIPT)
@@ -85,7 +83,7 @@ class DeskIT {
                         .text())
                 .contains("The decision is rejected", "which was rejected");
         scene.rightAmount("desk-paid");
-        decide(bob.follow("Decide"), "Ask the provider again", SAVE);
+        decide(bob, "Ask the provider again", SAVE);
         scene.shop.awaitState("desk-paid", "succeeded");
         assertThat(scene.shop.booked("desk-paid")).isEqualTo("1500, reserved 0");
     }
@@ -93,9 +91,9 @@ class DeskIT {
     @Test
     void of_two_operators_on_one_refund_the_later_is_shown_what_changed() {
         scene.lowBalance("desk-both", AMOUNT);
-        ann.open(scene.page("decide", "desk-both"));
+        ann.open(scene.page("refund", "desk-both"));
         assertThat(ann.text()).contains("Sends €15.00 to the customer", "Frees €15.00");
-        decide(bob.open(scene.page("decide", "desk-both")), "It was not paid", SAVE);
+        decide(bob.open(scene.page("refund", "desk-both")), "It was not paid", SAVE);
 
         assertThat(decide(ann, "Send it again", SAVE))
                 .contains(
@@ -114,16 +112,15 @@ class DeskIT {
         scene.shop.refunds().request(new NewRefund("desk-anew", "pay-desk-both", new Money(700, "EUR")));
         scene.shop.awaitState("desk-anew", "succeeded");
         assertThat(ann.open(scene.page("refund", "desk-both"))
-                        .follow("Decide")
+                        .unfold("Decide")
+                        .unfold("Not possible now")
                         .assertAccessible()
                         .text())
                 .contains(
-                        "the customer may have this money already",
-                        "€7.00 · desk-anew · refunded",
-                        "Not possible now Pay it another way");
+                        "Possibly paid already", "€7.00 · desk-anew · refunded", "Not possible now Pay it another way");
         decide(ann, "Both are owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
-        ann.open(scene.page("refund", "desk-both")).follow("Record a payment by another way");
+        ann.open(scene.page("refund", "desk-both")).unfold("Record a payment by another way");
         decide(ann, "Pay it another way", SAVE);
         assertThat(bob.open(scene.page("refund", "desk-both"))
                         .press("Approve: close €15.00")
@@ -135,9 +132,9 @@ class DeskIT {
     @Test
     void an_approval_from_a_stale_tab_approves_nothing() {
         scene.lowBalance("desk-stale", AMOUNT);
-        decide(bob.open(scene.page("decide", "desk-stale")), "It was not paid", SAVE);
+        decide(bob.open(scene.page("refund", "desk-stale")), "It was not paid", SAVE);
         ann.open(scene.page("refund", "desk-stale"));
-        decide(bob.follow("Propose something else"), "Send it again", SAVE);
+        decide(bob.unfold("Propose something else"), "Send it again", SAVE);
 
         assertThat(ann.press("Approve: release").text())
                 .contains("Nothing was approved", "What changed", "Approve: send €15.00");
@@ -168,7 +165,7 @@ class DeskIT {
                 .follow("none")
                 .toggle("desk-many-1")
                 .toggle("desk-many-2");
-        decide(ann.open(scene.page("decide", "desk-many-2")), "It was not paid", SAVE);
+        decide(ann.open(scene.page("refund", "desk-many-2")), "It was not paid", SAVE);
 
         assertThat(decide(bob, "Send it again", "Decide the selected"))
                 .contains("1 of 2 saved", "desk-many-2 Not saved The facts changed");
@@ -193,7 +190,7 @@ class DeskIT {
         scene.shop.refunds().request(new NewRefund("desk-second", "pay-desk-first", new Money(1500, "EUR")));
         scene.shop.awaitState("desk-second", "manual_review");
 
-        assertThat(decide(bob.open(scene.page("decide", "desk-second")), "Send it again", "and ask for approval"))
+        assertThat(decide(bob.open(scene.page("refund", "desk-second")), "Send it again", "and ask for approval"))
                 .contains("Check first", "€15.00 · desk-first · refunded");
         assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: its payment has other refunds");
         assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
@@ -206,10 +203,9 @@ class DeskIT {
                         .assertAccessible()
                         .picture("suspect")
                         .text())
-                .contains("the customer may have this money already", "€15.00 Confirmed");
+                .contains("Possibly paid already", "€15.00 Confirmed");
 
-        ann.follow("Decide").choose("Other money has paid it");
-        ann.page.getByLabel("Which money").selectOption(new SelectOption().setIndex(1));
+        ann.choose("Other money has paid it");
         decide(ann.assertAccessible(), "Other money has paid it", SAVE);
         assertThat(bob.open(scene.page("refund", "return-40212"))
                         .press("Approve: close €15.00")
@@ -274,7 +270,7 @@ class DeskIT {
 
         assertThat(pageWith(bob, "desk-held").follow("desk-held").text())
                 .contains("€15.00 Payment disputed", "so we hold the refund")
-                .doesNotContain("Decide");
+                .doesNotContain("What should happen?");
 
         scene.dispute("desk-held", false);
         scene.shop.awaitState("desk-held", "succeeded");
@@ -283,7 +279,7 @@ class DeskIT {
     @Test
     void a_form_of_a_session_that_ended_saves_nothing_and_the_login_leads_back() {
         scene.wrongAmount("desk-ended", AMOUNT, "late");
-        bob.open(scene.page("decide", "desk-ended"));
+        bob.open(scene.page("refund", "desk-ended"));
         scene.sql()
                 .sql(
                         "UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 61 * 60000 WHERE PRINCIPAL_NAME = 'second-operator'")
@@ -306,7 +302,7 @@ class DeskIT {
             viewer.logIn(SharedStack.VIEWER).open(scene.page("refund", "desk-viewed"));
             assertThat(viewer.text())
                     .contains("Our balance is too low", "has not been paid yet")
-                    .doesNotContain("Decide");
+                    .doesNotContain("What should happen?");
             String token = viewer.page.locator("[name=_csrf]").first().inputValue();
 
             for (String form : List.of(

@@ -140,7 +140,6 @@ class DeskScaleIT {
                         "/many?cause=outcome_unknown",
                         "/refund?caller=shop&key=return-00020021",
                         "/refund?caller=shop&key=return-00020011",
-                        "/decide?caller=shop&key=return-00020011",
                         "/payment?caller=shop&id=order-00020021",
                         "/batches",
                         "/approvals",

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.app.desk.login.LoginController;
 import dev.refundfence.app.desk.page.CurrentUser;
+import dev.refundfence.app.desk.refund.DecisionForm;
 import dev.refundfence.app.desk.review.BulkForms;
-import dev.refundfence.app.desk.review.DecisionForm;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.settlement.DifferenceKind;

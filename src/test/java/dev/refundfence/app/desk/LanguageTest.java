@@ -58,7 +58,7 @@ class LanguageTest {
     @Test
     void a_refusal_is_told_in_chinese_and_the_stores_detail_is_marked_as_english() {
         DeskClient ann = new DeskClient(desk.address, "ann", "zh-TW");
-        DeskClient.Page form = ann.open(desk.page("decide", desk.failed()));
+        DeskClient.Page form = ann.open(desk.page("refund", desk.failed()));
 
         assertThat(form.decide("/desk/decide", "").text()).contains("沒有儲存。請選擇處理方式。");
         DeskClient.Page refused = form.decide("/desk/decide", "paid_another_way", "evidence", "");

@@ -234,7 +234,7 @@ class OperatorCommandsTest {
 
         @Override
         public Supplier<String> decision(String operator, long refund, String resolution) {
-            Page form = desk.as(operator).open(desk.page("decide", refund));
+            Page form = desk.as(operator).open(desk.page("refund", refund));
             String[] forged = !form.offered().isEmpty()
                     ? new String[0]
                     : new String[] {

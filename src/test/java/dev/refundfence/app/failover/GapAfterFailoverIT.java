@@ -197,7 +197,7 @@ class GapAfterFailoverIT {
         assertThat(RefusalScene.desk()
                         .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("waits"))
                         .text())
-                .contains("The caller has cancelled this refund");
+                .contains("The shop has cancelled this refund");
 
         acceptGap();
         assertThat(purchase.awaitDecision("waits", TWO_HOURS)).isEqualTo("manual_review");

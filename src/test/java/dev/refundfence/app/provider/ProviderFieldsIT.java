@@ -69,7 +69,7 @@ class ProviderFieldsIT {
         assertThat(desk.open("/desk/refund" + query).text())
                 .contains("Seller’s share cannot be taken back", "Take the transfer back from the seller")
                 .doesNotContainIgnoringCase("paid already");
-        assertThat(desk.open("/desk/decide" + query).offered()).contains("send_without_reversal");
+        assertThat(desk.open("/desk/refund" + query).offered()).contains("send_without_reversal");
         Purchase.approve(purchase.propose("r", "send_without_reversal", ""));
 
         assertThat(purchase.awaitDecision("r")).isEqualTo("succeeded");

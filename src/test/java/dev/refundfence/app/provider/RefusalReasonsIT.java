@@ -47,7 +47,8 @@ class RefusalReasonsIT {
 
         assertThat(scene.page(desk))
                 .doesNotContain("was not paid, because", TRANSFER)
-                .contains(reason, "the customer may have this money already");
+                .contains(reason, "Check first:")
+                .containsPattern("Possibly paid already|The customer may have this money already");
         assertThat(OPERATORS.propose(CALLER, name, "paid_another_way", "").text("code"))
                 .isEqualTo("may_be_paid");
         assertThat(OPERATORS.get("/refunds/" + CALLER + "/" + name).body().findValuesAsString("reason"))

@@ -18,6 +18,7 @@ import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -60,12 +62,16 @@ public final class DeskBrowser implements AutoCloseable {
             }""";
 
     private static final Set<String> WALKED = ConcurrentHashMap.newKeySet();
+    private static final String PICTURES = System.getProperty("desk.pictures");
+    private static final AtomicInteger PICTURED = new AtomicInteger();
     private static Browser chromium;
 
     public final Page page;
+    private boolean showsAnswerToForm;
     private final String url;
     private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
+    private int clicks;
 
     private DeskBrowser(String url, boolean javaScript, String language) {
         this.url = url;
@@ -84,6 +90,11 @@ public final class DeskBrowser implements AutoCloseable {
             }
         });
         page = context.newPage();
+        page.onRequest(request -> {
+            if (request.isNavigationRequest()) {
+                showsAnswerToForm = request.method().equals("POST");
+            }
+        });
     }
 
     /** Not logged in. {@code url}: the application's. */
@@ -157,6 +168,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Toggles the checkbox whose label contains this text. */
     public DeskBrowser toggle(String label) {
+        clicks++;
         tabTo(page.getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName(label)));
         page.keyboard().press("Space");
         return this;
@@ -164,6 +176,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the radio button whose label contains this text. */
     public DeskBrowser choose(String label) {
+        clicks++;
         Locator radio = page.getByRole(AriaRole.RADIO, new Page.GetByRoleOptions().setName(label));
         tabTo(page.locator("input[type=radio][name='" + radio.getAttribute("name") + "']"));
         page.keyboard().press("Space");
@@ -176,6 +189,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Chooses the option with this text in the list with this label, by typing it. */
     public DeskBrowser select(String label, String option) {
+        clicks++;
         Locator list = page.getByRole(
                 AriaRole.COMBOBOX, new Page.GetByRoleOptions().setName(label).setExact(true));
         tabTo(list);
@@ -198,6 +212,7 @@ public final class DeskBrowser implements AutoCloseable {
 
     /** Opens the folded part whose summary contains this text. */
     public DeskBrowser unfold(String summary) {
+        clicks++;
         tabTo(page.locator("summary", new Page.LocatorOptions().setHasText(summary)));
         page.keyboard().press("Enter");
         return this;
@@ -209,6 +224,7 @@ public final class DeskBrowser implements AutoCloseable {
     }
 
     public DeskBrowser activate(Locator target) {
+        clicks++;
         tabTo(target);
         AtomicBoolean loaded = new AtomicBoolean();
         Consumer<Page> listener = any -> loaded.set(true);
@@ -217,6 +233,13 @@ public final class DeskBrowser implements AutoCloseable {
         page.waitForCondition(loaded::get);
         page.offLoad(listener);
         return this;
+    }
+
+    /** How many links, buttons, boxes and lists this person has used since the last call. Typing and {@link #open} do not count. */
+    public int takeClicks() {
+        int taken = clicks;
+        clicks = 0;
+        return taken;
     }
 
     /** Presses Tab until one of the elements has the focus. A way that an earlier call has gone is skipped. */
@@ -257,8 +280,41 @@ public final class DeskBrowser implements AutoCloseable {
             assertFits(2560, ColorScheme.DARK);
         }
         assertFits(360, ColorScheme.DARK);
+        if (PICTURES != null) {
+            savePicturesInBothLanguages();
+        }
         show(1280, ColorScheme.LIGHT);
         return this;
+    }
+
+    /** The other language needs the page to be opened again, which the answer to a form cannot be. */
+    private void savePicturesInBothLanguages() {
+        String name =
+                PICTURED.incrementAndGet() + URI.create(page.url()).getPath().replace('/', '-');
+        savePictures(name);
+        if (!showsAnswerToForm) {
+            try (DeskBrowser other = inLanguage(url, language().equals("en") ? "zh-TW" : "en-US")) {
+                other.page.context().addCookies(page.context().cookies());
+                other.page.navigate(page.url());
+                other.page.evaluate(axe());
+                other.assertFits(1280, ColorScheme.LIGHT);
+                other.assertFits(360, ColorScheme.DARK);
+                other.savePictures(name);
+            }
+        }
+    }
+
+    private void savePictures(String name) {
+        for (int width : List.of(1280, 360)) {
+            show(width, ColorScheme.LIGHT);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setPath(Folders.home().resolve(PICTURES).resolve(name + "-" + language() + "-" + width + ".png")));
+        }
+    }
+
+    private String language() {
+        return page.locator("html").getAttribute("lang");
     }
 
     private void assertFits(int width, ColorScheme scheme) {
@@ -272,6 +328,11 @@ public final class DeskBrowser implements AutoCloseable {
         assertThat((Integer) page.evaluate("document.documentElement.scrollWidth"))
                 .as("the width of %s", page.url())
                 .isLessThanOrEqualTo(width);
+        assertThat((List<?>) page.locator("td.num")
+                        .evaluateAll("all => all.filter(one => one.getBoundingClientRect().right > innerWidth)"
+                                + ".map(one => one.textContent)"))
+                .as("the amounts that are off a screen of %d pixels", width)
+                .isEmpty();
     }
 
     public void show(int width, ColorScheme scheme) {

@@ -88,14 +88,20 @@ public final class DeskScene implements AutoCloseable {
 
     /** Stopped before its send, because the same amount was refunded in Stripe's dashboard meanwhile. */
     public void refundedByHand(String key, Money amount) {
+        refundedByHand(List.of(key), amount);
+    }
+
+    public void refundedByHand(List<String> keys, Money amount) {
         shop.allowSendsTo("stripe", false);
         try {
-            ask(key, amount, "Never arrived");
-            stripe.refundInDashboard(atStripe(key), amount.minor());
+            for (String key : keys) {
+                ask(key, amount, "Never arrived");
+                stripe.refundInDashboard(atStripe(key), amount.minor());
+            }
         } finally {
             shop.allowSendsTo("stripe", true);
         }
-        shop.awaitState(key, "manual_review");
+        keys.forEach(key -> shop.awaitState(key, "manual_review"));
     }
 
     /** Declined once. */

@@ -329,6 +329,8 @@ public final class Resolutions {
         }
         if (mode == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
+                        || (resolution == Resolution.BOTH_OWED
+                                && facts.reviewState(List.of()).soleSuspect() == null)
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK,

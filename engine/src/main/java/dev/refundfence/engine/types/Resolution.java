@@ -51,6 +51,7 @@ public enum Resolution implements ProposalKind {
         return this == LOOK_UP_AGAIN
                 || this == SEND_AGAIN
                 || this == SEND_WITHOUT_REVERSAL
+                || this == BOTH_OWED
                 || this == CONFIRM_NOTHING_MOVED;
     }
 }

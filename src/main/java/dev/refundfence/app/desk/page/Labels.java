@@ -13,7 +13,6 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import java.math.BigInteger;
@@ -77,17 +76,6 @@ public final class Labels {
             case "insufficient_balance" -> "top_up";
             case "seller_balance_low", "seller_disconnected" -> "ask_seller";
             default -> "decide";
-        };
-    }
-
-    /** The resolution that the decision form marks as the usual one for this cause; null if there is none. */
-    public static @Nullable Resolution usualResolution(String cause) {
-        return switch (cause) {
-            case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
-            case "provider_unreachable", "internal_error", "refused_for_now", "seller_disconnected" ->
-                Resolution.SEND_AGAIN;
-            case "reversal_refused" -> Resolution.SEND_WITHOUT_REVERSAL;
-            default -> null;
         };
     }
 

@@ -66,6 +66,11 @@ public enum MoneyStatus implements LowerCaseEnum {
         this.nextStep = nextStep;
     }
 
+    /** Whether the headline itself warns that the customer may have the money from elsewhere. */
+    public boolean warnsOfOtherMoney() {
+        return this == MAYBE_PAID_OTHERWISE || this == MAYBE_PAID_TWICE || this == CHARGED_BACK;
+    }
+
     static MoneyStatus of(RefundViewModel view) {
         if (view.hasOpenCase(CaseReason.PAID_TWICE)) {
             return MAYBE_PAID_TWICE;

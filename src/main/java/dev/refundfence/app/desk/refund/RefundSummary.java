@@ -34,7 +34,9 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
         // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
         // another way. Only the status takes that into account, so such a refund shows the status's next step.
         boolean hasAdvice = cause != null && !(view.needsFollowUp() && view.isUnpaid());
-        String nextStep = message(hasAdvice ? "advice." + cause : status.nextStep);
+        String nextStep = view.awaitsConfirmationOfOtherMoney()
+                ? message("next.confirm_other_money")
+                : message(hasAdvice ? "advice." + cause : status.nextStep);
         // A review reason's advice, such as "end the refund as failed", ignores that this refund may be paid, so a
         // warning is added.
         if (status == MoneyStatus.IN_REVIEW_UNKNOWN && view.isInReview()) {

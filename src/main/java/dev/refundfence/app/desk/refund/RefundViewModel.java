@@ -172,6 +172,43 @@ public record RefundViewModel(
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
     }
 
+    /** Whether the cause's own explanation says what {@link #paidOtherwiseWarning} would. */
+    public boolean causeExplainsWarning() {
+        String cause = Objects.requireNonNullElse(cause(), "");
+        return proposal() == null
+                && cause.matches(
+                        standing.disputed() ? "payment_disputed|held_disputed" : "refunded_outside|exceeds_refundable");
+    }
+
+    /**
+     * The one payout that the provider itself has confirmed for this refund, as paid or pending; null if there is none, or if more money
+     * counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
+     */
+    public @Nullable Outflow provenPayout() {
+        return unreversedOutflows(OutflowKind.REFUND).count() != 1
+                ? null
+                : uncontradictedConfirmedPayouts()
+                        .filter(own -> own.status().proven() != null)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Whether the review asks what other money was for, although none is confirmed, so that neither answer is possible yet. */
+    boolean awaitsConfirmationOfOtherMoney() {
+        return isInReviewFor(ReviewReason.REFUNDED_OUTSIDE)
+                && standing.laterRefunds().isEmpty()
+                && standing.suspects().stream()
+                        .map(OutflowEntry::outflow)
+                        .allMatch(other -> other.lowersBalance() && !other.isConfirmed());
+    }
+
+    /** Whether the next step is taken on the payment's page. */
+    public boolean continuesOnPaymentPage() {
+        return waitsForCase()
+                || awaitsConfirmationOfOtherMoney()
+                || isInReviewFor(ReviewReason.TOTAL_DIFFERS, ReviewReason.TRANSFER_UNAPPROVED);
+    }
+
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
         ResolutionRow proposal = proposal();
         return proposal != null
@@ -201,7 +238,7 @@ public record RefundViewModel(
     }
 
     /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
-    public boolean waitsForCase() {
+    private boolean waitsForCase() {
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isReasonForInboxEntry(stored));
     }
 

@@ -4,12 +4,14 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.refund.RefundChoices;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
@@ -133,6 +135,7 @@ public final class BulkForms {
      * @param value the checkbox's value: the entry's id, plus any version or effect that was shown; empty if the user cannot decide it
      * @param link the address of the entry's page; empty if it has none
      * @param warning what to check before deciding, or empty; a row with a warning is not ticked in advance
+     * @param otherMoney the other money that the decision is about, or empty; such a row is ticked only when the user selects it or all
      */
     public record Row(
             String value,
@@ -141,16 +144,25 @@ public final class BulkForms {
             String detail,
             @Nullable Money amount,
             Instant since,
-            String warning) {
+            String warning,
+            String otherMoney) {
 
         public Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
-            this(value, name, link, detail, amount, since, "");
+            this(value, name, link, detail, amount, since, "", "");
+        }
+
+        /** This row, naming the only other money of its payment. That takes the place of the general warning about such money. */
+        Row askingAbout(@Nullable ReviewState state, CurrentUser user) {
+            OutflowEntry other = state == null ? null : state.soleSuspect();
+            return other == null
+                    ? this
+                    : new Row(value, name, link, detail, amount, since, "", Labels.outflow(other.outflow(), user));
         }
 
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int estimatedHtmlBytes() {
             return 600
-                    + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
+                    + HtmlUtils.htmlEscape(value + name + name + link + detail + otherMoney, "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
         }
@@ -228,18 +240,29 @@ public final class BulkForms {
         for (OpenReview item : items) {
             ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
             reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
-            rows.add(row(
+            Row row = row(
                     item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
                     item,
                     item.caller() + " · " + Labels.provider(item.provider()),
                     reviewState.disputed() ? message("many.disputed") : otherRefundsWarning(reviewState),
-                    user));
+                    user);
+            rows.add(asksAboutOtherMoney(cause) ? row.askingAbout(reviewState, user) : row);
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
+                .filter(offer -> offer != Resolution.BOTH_OWED || asksAboutOtherMoney(cause))
                 .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
-        return new BulkForm("decide", rows, choices);
+        return new BulkForm("decide", rows, RefundChoices.answersFirst(choices, answersTo(cause)));
+    }
+
+    private static boolean asksAboutOtherMoney(String cause) {
+        return cause.equals(ReviewReason.REFUNDED_OUTSIDE.word());
+    }
+
+    /** The decisions that answer this cause's question; empty unless the cause is a reason for review. */
+    static List<Resolution> answersTo(String cause) {
+        return canBeDecidedInBulk(cause) ? RefundChoices.answersTo(ReviewReason.of(cause)) : List.of();
     }
 
     private List<Row> awaitingApprovalRows(CurrentUser user) {
@@ -266,8 +289,14 @@ public final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(
-                    value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
+            Row row = row(
+                    value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user);
+            boolean saysBothAreOwed =
+                    asksAboutOtherMoney(item.reason()) && proposal.resolution().equals(Resolution.BOTH_OWED.word());
+            rows.add(
+                    saysBothAreOwed && item.subject() instanceof Subject.OfRefund(RefundKey key)
+                            ? row.askingAbout(views.reviewState(key), user)
+                            : row);
         }
         return rows;
     }
@@ -327,6 +356,7 @@ public final class BulkForms {
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),
-                warning);
+                warning,
+                "");
     }
 }

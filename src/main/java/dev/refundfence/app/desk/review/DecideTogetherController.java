@@ -9,6 +9,7 @@ import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.refund.DecisionForm;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ResolutionBody;
@@ -148,11 +149,12 @@ class DecideTogetherController {
     ModelAndView form(
             @RequestParam String cause,
             @RequestParam @Nullable Long batch,
-            @RequestParam(defaultValue = "true") boolean all,
+            @RequestParam @Nullable Boolean all,
             @RequestParam(defaultValue = "") String only,
             CurrentUser user) {
         return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
-                .addObject("all", all && only.isEmpty());
+                .addObject("all", !Boolean.FALSE.equals(all) && only.isEmpty())
+                .addObject("withOtherMoney", Boolean.TRUE.equals(all));
     }
 
     @PostMapping("/desk/many/decide")
@@ -308,6 +310,8 @@ class DecideTogetherController {
                         form,
                         "bulk",
                         forms.forCause(form.cause(), form.batch(), user),
+                        "answers",
+                        BulkForms.answersTo(form.cause()),
                         "allowed",
                         BulkForms.isAvailableTo(form.cause(), user)));
     }

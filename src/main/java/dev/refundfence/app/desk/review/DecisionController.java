@@ -4,31 +4,23 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.login.LoginController;
 import dev.refundfence.app.desk.page.CurrentUser;
-import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
-import dev.refundfence.app.desk.refund.RefundPageController;
-import dev.refundfence.app.desk.refund.RefundSummary;
+import dev.refundfence.app.desk.refund.DecisionForm;
+import dev.refundfence.app.desk.refund.RefundPage;
 import dev.refundfence.app.desk.refund.RefundViewModel;
 import dev.refundfence.app.desk.refund.RefundViewModels;
-import dev.refundfence.app.desk.refund.Timeline;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.engine.report.RefundDetails.Refund;
-import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
-import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
@@ -45,18 +37,12 @@ class DecisionController {
 
     private final RefundViewModels views;
     private final ReviewService service;
+    private final RefundPage page;
 
-    DecisionController(RefundViewModels views, ReviewService service) {
+    DecisionController(RefundViewModels views, ReviewService service, RefundPage page) {
         this.views = views;
         this.service = service;
-    }
-
-    @GetMapping("/desk/decide")
-    @PreAuthorize("hasRole('VIEWER')")
-    @CallerScoped
-    ModelAndView form(@RequestParam String caller, @RequestParam String key, CurrentUser user) {
-        RefundViewModel view = views.read(caller, key, user);
-        return decisionPage(view, DecisionForm.prefilledFor(view), user);
+        this.page = page;
     }
 
     /**
@@ -89,8 +75,7 @@ class DecisionController {
         } catch (ProblemException refused) {
             RefundViewModel now = views.read(caller, key, user);
             return DecisionForm.withRefusal(
-                            decisionPage(now, form.withChoiceClearedIfOutdated(now.standing()), user), refused, user)
-                    .addObject("changes", now.eventsAfter(seen));
+                    page.of(now, form.withChoiceClearedIfOutdated(now.standing()), seen, user), refused, user);
         }
     }
 
@@ -126,33 +111,5 @@ class DecisionController {
         Runnable reject = () -> service.reject(id, rejection.strip(), user.name());
         Notice.runAndFlashOutcome(reject, message("decide.rejected"), message("decide.not_rejected"), user, redirect);
         return "redirect:" + LoginController.safeRedirectTarget(back);
-    }
-
-    private ModelAndView decisionPage(RefundViewModel view, DecisionForm form, CurrentUser user) {
-        List<Timeline.Event> latest = view.events()
-                .subList(Math.max(0, view.events().size() - 6), view.events().size());
-        return new ModelAndView("decide")
-                .addObject("view", view)
-                .addObject("summary", RefundSummary.of(view, user))
-                .addObject("form", form)
-                .addObject("impossible", refusedChoices(view, user))
-                .addObject("latest", latest)
-                .addObject("changes", List.of())
-                .addObject("dashboard", views.dashboardUrl(view))
-                .addObject("poll", RefundPageController.pollUrl(view));
-    }
-
-    /** The decisions that would be refused now, grouped by the message that explains why. */
-    private static Map<Message, List<Resolution>> refusedChoices(RefundViewModel view, CurrentUser user) {
-        Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
-        for (ReviewState.Choice choice : view.standing().choices()) {
-            if (choice.obstacle() != null) {
-                Message why = choice.resolution() == Resolution.SEND_AGAIN && view.totalsAroundSend() != null
-                        ? Message.of(message("reads.never_again"))
-                        : Message.refusal(ReviewService.toProblem(choice.obstacle()), user);
-                impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
-            }
-        }
-        return impossible;
     }
 }

@@ -192,7 +192,7 @@ class DeskBatchIT {
         String file =
                 "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Description,Status,Customer Email,PaymentIntent ID\n"
                         + String.join("", rows);
-        return upload(person, "unified_payments.csv", file.getBytes(UTF_8), "Caller", "Upload and check");
+        return upload(person, "unified_payments.csv", file.getBytes(UTF_8), "Shop", "Upload and check");
     }
 
     private static String pathOf(DeskBrowser person) {
@@ -212,10 +212,10 @@ class DeskBatchIT {
         scene.shop.allowSendsTo("stripe", false);
         try (DeskBrowser ann = inChinese(scene.stack.operators().first());
                 DeskBrowser bob = inChinese(scene.stack.operators().second())) {
-            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "呼叫端", "上傳並檢查")
+            assertThat(upload(ann, "演唱會.csv", file.getBytes(Charset.forName("Big5")), "商店", "上傳並檢查")
                             .text())
                     .contains("整份檔案不受理", "CSV UTF-8");
-            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "呼叫端", "上傳並檢查"), "5 筆退款，共 NT$7,500");
+            awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
             assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
 
             bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
@@ -252,7 +252,7 @@ class DeskBatchIT {
     }
 
     private static DeskBrowser upload(DeskBrowser person, byte[] file) {
-        return upload(person, "summer-festival.csv", file, "Caller", "Upload and check");
+        return upload(person, "summer-festival.csv", file, "Shop", "Upload and check");
     }
 
     private static DeskBrowser upload(DeskBrowser person, String name, byte[] file, String shop, String button) {

@@ -77,7 +77,7 @@ class DeskLookUpIT {
         String key = ann.press("Ask for this refund").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
-                    .contains("€30.00 of this payment was given back in another way", "Caller antiques");
+                    .contains("€30.00 of this payment was given back in another way", "Shop antiques");
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");
@@ -155,7 +155,7 @@ class DeskLookUpIT {
 
     private static String submit(String shop, String order) {
         return ann.select("Provider", "Stripe")
-                .select("Caller", shop)
+                .select("Shop", shop)
                 .type(ORDER, order)
                 .press("Find and register")
                 .text();

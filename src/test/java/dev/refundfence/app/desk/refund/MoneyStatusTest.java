@@ -5,7 +5,6 @@ import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.desk.review.DecisionForm;
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
@@ -39,7 +38,7 @@ class MoneyStatusTest {
 
     @Test
     void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
-        String warning = "never end it as failed";
+        String warning = "Do not end it as failed";
 
         assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
         assertThat(inReview(ReviewReason.CAPTURED_LESS)
@@ -157,6 +156,31 @@ class MoneyStatusTest {
         assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.unchanged");
         assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
         assertThat(DecisionForm.prefilledFor(view).amount()).isEqualTo("15");
+    }
+
+    @Test
+    void a_booking_is_prefilled_only_with_the_one_payout_that_the_provider_has_proven() {
+        SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
+        assertThat(DecisionForm.prefilledFor(proven.view()))
+                .extracting(DecisionForm::providerRefundId, DecisionForm::amount)
+                .containsExactly("re1", "15.10");
+
+        SampleRefund unproven = inReview(ReviewReason.OUTCOME_UNKNOWN)
+                .observed("settlement", "succeeded", null, 1500)
+                .withUnconfirmed(OutflowKind.REFUND);
+        assertThat(DecisionForm.prefilledFor(unproven.view())).isEqualTo(DecisionForm.EMPTY);
+        assertThat(DecisionForm.prefilledFor(
+                        proven.withUnconfirmed(OutflowKind.REFUND).view()))
+                .isEqualTo(DecisionForm.EMPTY);
+    }
+
+    @Test
+    void nobody_is_asked_whether_both_are_owed_before_the_other_money_is_confirmed() {
+        SampleRefund refund = inReview(ReviewReason.REFUNDED_OUTSIDE);
+
+        assertThat(refund.summary().nextStep()).contains("not confirmed yet");
+        assertThat(refund.withOtherMoney(OutflowKind.REFUND, 1500).summary().nextStep())
+                .contains("whether both are owed");
     }
 
     @Test

@@ -95,6 +95,23 @@ class RefundPageTest {
                         .doesNotContainPattern("(?i)we sent|not been (sent|paid)|not received|refund was paid"));
     }
 
+    @Test
+    void staff_are_told_once_that_the_customer_may_have_the_money() {
+        LocaleContextHolder.setLocale(Language.ENGLISH.locale());
+        REFUNDS.forEach((name, refund) -> assertThat(text(refund, Language.ENGLISH)
+                        .lines()
+                        .filter(line -> line.matches("(?i).*(paid|refunded|money) already.*")))
+                .as(name)
+                .hasSizeLessThan(2));
+    }
+
+    @Test
+    void no_review_advises_to_ask_the_provider_again_which_the_application_has_done() {
+        for (ReviewReason reason : ReviewReason.values()) {
+            assertThat(typical(reason).summary().nextStep()).doesNotContainPattern("(?i)ask (the provider )?again");
+        }
+    }
+
     private static Map<String, SampleRefund> refunds() {
         Map<String, SampleRefund> all = new LinkedHashMap<>();
         for (RefundState state : RefundState.values()) {
@@ -187,6 +204,10 @@ class RefundPageTest {
                 refund.view(),
                 "summary",
                 refund.summary(),
+                "choices",
+                RefundChoices.of(refund.view(), SampleRefund.USER),
+                "form",
+                DecisionForm.prefilledFor(refund.view()),
                 "changes",
                 List.of(),
                 CurrentUser.ATTRIBUTE,

@@ -236,7 +236,7 @@ class DeskFindIT {
 
         viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
-        viewer.type("Operation key", "return-7733")
+        viewer.type("Our refund id", "return-7733")
                 .select("Action", "Restarted a workflow")
                 .press("Filter");
 

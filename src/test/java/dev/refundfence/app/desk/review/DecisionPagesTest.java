@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.refund.Fence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,12 +41,12 @@ class DecisionPagesTest {
         assertThat(ann.open(desk.page("refund", refund)).text())
                 .contains("The payment is disputed, so the customer may have the money", "Ask for a new refund")
                 .doesNotContain("do not have it", "may be closed", TRANSFER);
-        Page form = ann.open(desk.page("decide", refund));
+        Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).isEmpty();
         assertThat(form.text()).contains("Not possible now Pay it another way The payment is disputed");
 
         desk.dispute(refund, Dispute.Status.WON);
-        assertThat(ann.open(desk.page("decide", refund)).offered()).containsExactly("paid_another_way");
+        assertThat(ann.open(desk.page("refund", refund)).offered()).containsExactly("paid_another_way");
     }
 
     @Test
@@ -57,7 +60,7 @@ class DecisionPagesTest {
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("The customer probably has the money", "Not confirmed, but counts")
+                .contains("At least as much has left this payment", "Not confirmed, but counts")
                 .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
     }
@@ -66,21 +69,22 @@ class DecisionPagesTest {
     void two_people_say_which_other_money_has_paid_a_refund() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
-        Page form = ann.open(desk.page("decide", refund));
+        Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).containsExactly("already_paid", "both_owed");
         assertThat(form.decide(DECIDE, "already_paid").text()).contains("Nothing was saved. Choose from the list");
 
         form.decide(DECIDE, "already_paid", "already_paid", option(form, "Lost dispute"));
 
         Page proposal = bob.open(desk.page("refund", refund));
-        assertThat(proposal.text()).contains("It names €15.00 · Lost dispute dp-" + refund, "probably has the money");
+        assertThat(proposal.text())
+                .contains("It names €15.00 · Lost dispute dp-" + refund, "At least as much has left");
         assertThat(proposal.send(APPROVE).text()).contains(APPLIED, "other money from the same payment has paid it");
     }
 
     @Test
     void an_outdated_proposal_says_so_and_can_only_be_rejected() {
         long refund = desk.failed();
-        ann.open(desk.page("decide", refund)).decide(DECIDE, "paid_another_way");
+        ann.open(desk.page("refund", refund)).decide(DECIDE, "paid_another_way");
         assertThat(bob.open(desk.page("refund", refund)).text()).contains("Approve: close €15.00");
 
         desk.dispute(refund, Dispute.Status.OPEN);
@@ -97,7 +101,7 @@ class DecisionPagesTest {
     @Test
     void after_a_later_refund_the_form_names_it_keeps_the_text_and_forgets_the_choice() {
         long refund = desk.failed();
-        Page form = ann.open(desk.page("decide", refund));
+        Page form = ann.open(desk.page("refund", refund));
         long later = store.accepted(desk.payment(refund));
 
         Page again = form.decide(DECIDE, "paid_another_way");
@@ -105,7 +109,7 @@ class DecisionPagesTest {
         assertThat(again.text())
                 .contains(
                         "What changed",
-                        "perhaps for the same debt: "
+                        "perhaps for the same thing: "
                                 + desk.key(later).operationKey().value());
         assertThat(again.offered()).containsExactly("both_owed");
         assertThat(again.select("[name=evidence]").eachAttr("value")).containsExactly("ticket 7");
@@ -118,7 +122,7 @@ class DecisionPagesTest {
         assertThat(ann.open(desk.page("refund", refund)).text())
                 .contains("Paid although recorded as failed", "Money for this refund", "late-" + refund);
 
-        ann.open(desk.page("decide", refund))
+        ann.open(desk.page("refund", refund))
                 .decide(DECIDE, "confirm_succeeded", "providerRefundId", "late-" + refund, "amount", "15");
 
         assertThat(bob.open(desk.page("refund", refund)).text()).contains("€15.00 was refunded");
@@ -173,7 +177,7 @@ class DecisionPagesTest {
 
         ann.open(page).decide(CORRECT, "confirm_outflow", "confirm_outflow", option(ann.open(page), "caller:cb"));
 
-        assertThat(bob.open(page).text()).contains("Only the caller has reported this loss");
+        assertThat(bob.open(page).text()).contains("Only the shop has reported this loss");
     }
 
     @Test
@@ -196,7 +200,7 @@ class DecisionPagesTest {
         long refund = store.inReview().jobId();
         String key = desk.key(refund).operationKey().value();
         Page list = ann.open("/desk/many?cause=outcome_unknown");
-        assertThat(list.offered()).containsExactly("look_up_again", "send_again", "confirm_nothing_moved");
+        assertThat(list.offered()).containsExactly("send_again", "confirm_nothing_moved", "look_up_again");
 
         String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
@@ -207,6 +211,53 @@ class DecisionPagesTest {
         String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains(key + " Applied. Failed");
+    }
+
+    @Test
+    void both_are_owed_is_decided_together_if_each_row_shows_all_the_other_money() {
+        long plain = stoppedByDashboardRefunds(1);
+        long crowded = stoppedByDashboardRefunds(2);
+        assertThat(ann.open(desk.page("refund", plain)).offered()).startsWith("already_paid", "both_owed");
+        Page list = ann.open("/desk/many?cause=refunded_outside");
+        String row =
+                list.valueStartingWith("shop/" + desk.key(plain).operationKey().value() + "/");
+        String crowdedRow = list.valueStartingWith(
+                "shop/" + desk.key(crowded).operationKey().value() + "/");
+
+        assertThat(list.offered()).startsWith("both_owed");
+        assertThat(list.text()).contains("Other money: €15.00", "For “Other money has paid it: end it”, open");
+        assertThat(ticked(list)).doesNotContain(row, crowdedRow);
+        assertThat(ticked(ann.open("/desk/many?cause=refunded_outside&all=true")))
+                .contains(row)
+                .doesNotContain(crowdedRow);
+        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", crowdedRow)
+                        .text())
+                .contains("0 of 1 saved", "cannot be decided together");
+        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row)
+                        .text())
+                .contains("Waits for a second person");
+
+        Page proposals = bob.open("/desk/many?cause=proposed");
+        String proposal = proposals.valueStartingWith(store.standing(plain).proposal() + "/");
+        assertThat(proposals.text()).contains("Other money: €15.00");
+        assertThat(ticked(proposals)).doesNotContain(proposal);
+        assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
+                .contains("Applied. On its way");
+    }
+
+    private long stoppedByDashboardRefunds(int count) {
+        long refund = store.accepted();
+        for (int i = 0; i < count; i++) {
+            new ReviewFixture(store).outside(desk.payment(refund), 1_500, true);
+        }
+        Fence fence = store.claimed(refund);
+        store.begin(fence, NextAction.SEND);
+        store.writes.write(fence);
+        return refund;
+    }
+
+    private static List<String> ticked(Page page) {
+        return page.select("input[name=selected][checked]").eachAttr("value");
     }
 
     private static String option(Page page, String text) {

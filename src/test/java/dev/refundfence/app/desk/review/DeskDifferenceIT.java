@@ -60,7 +60,7 @@ class DeskDifferenceIT {
                             .text())
                     .contains("送出前的已退款總額 NT$0", "差額 +NT$1,500", "絕不會重送");
 
-            chinese.follow("做決定").choose("已經退款：入帳");
+            chinese.choose("已經退款：入帳");
             assertThat(chinese.page.locator("#providerRefundId").inputValue()).startsWith("local:");
             assertThat(chinese.text()).contains("沒有提供退款編號").doesNotContain("之後可能會送出");
             assertThat(chinese.type("佐證", "後台顯示由 API 退款")

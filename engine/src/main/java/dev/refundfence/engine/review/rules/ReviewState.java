@@ -60,6 +60,15 @@ public record ReviewState(
     /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
     public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
 
+    /**
+     * The payment's other money, if that is one confirmed outflow, such as a dashboard refund of 15.00; else null. A row of a list can
+     * show that much, so only then may {@code both_owed} be decided for many refunds at once.
+     */
+    public PaymentBooks.@Nullable OutflowEntry soleSuspect() {
+        boolean isSole = suspects.size() == 1 && laterRefunds.isEmpty() && otherMoney.refundsMinor() == 0 && !disputed;
+        return isSole && suspects.getFirst().outflow().isConfirmed() ? suspects.getFirst() : null;
+    }
+
     public List<Choice> offered() {
         return choices.stream().filter(choice -> choice.obstacle() == null).toList();
     }

@@ -1,4 +1,4 @@
-package dev.refundfence.app.desk.review;
+package dev.refundfence.app.desk.refund;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
@@ -7,11 +7,10 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
-import dev.refundfence.app.desk.refund.RefundViewModel;
-import dev.refundfence.app.desk.refund.TotalsAroundSend;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
@@ -64,22 +63,36 @@ public record DecisionForm(
     }
 
     /**
-     * The form as it is first shown, which is normally empty. A provider without idempotency keys shows only a payment's refunded total, so
-     * the operator has no amount and refund id to copy. For a refund in review there, the form is prefilled with both, unless the total is
-     * still pending.
+     * The form as it is first shown. The id and the amount of a booking are those of {@link RefundViewModel#provenPayout}, which the page
+     * shows. A provider without idempotency keys shows only a payment's refunded total: a refund in review there gets the amount that we
+     * sent, unless the total is still pending.
      */
     public static DecisionForm prefilledFor(RefundViewModel view) {
-        TotalsAroundSend totals = view.totalsAroundSend();
-        if (totals == null || totals.isUnsettled() || !view.isInReview()) {
-            return EMPTY;
+        String currency = view.refund().currency();
+        Outflow payout = view.provenPayout();
+        if (payout != null && payout.amount() != null) {
+            return booking(payout.reference(), payout.amount(), currency);
         }
-        BigDecimal sent = BigDecimal.valueOf(
-                totals.sentMinor(), Money.decimals(view.refund().currency()));
+        TotalsAroundSend totals = view.totalsAroundSend();
+        return totals == null || totals.isUnsettled() || !view.isInReview()
+                ? EMPTY
+                : booking(totals.bookingId(), new Money(totals.sentMinor(), currency), currency);
+    }
+
+    private static DecisionForm booking(String providerRefundId, Money paid, String requestedCurrency) {
+        BigDecimal major = BigDecimal.valueOf(paid.minor(), Money.decimals(paid.currency()));
         return of(Map.of(
                 "providerRefundId",
-                totals.bookingId(),
+                providerRefundId,
                 "amount",
-                sent.stripTrailingZeros().toPlainString()));
+                major.toPlainString().replaceFirst("\\.0+$", ""),
+                "currency",
+                paid.currency().equals(requestedCurrency) ? "" : paid.currency()));
+    }
+
+    /** Whether the operator has sent this form, which is shown again because it was refused. */
+    public boolean wasSent() {
+        return !version.isEmpty();
     }
 
     /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
