@@ -25,7 +25,7 @@ class DeskLookUpIT {
 
     private static final String CALLER = "antiques";
     private static final String ID = "Provider’s id of the payment";
-    private static final String ORDER = "The caller’s order number (optional)";
+    private static final String ORDER = "The shop’s order number (optional)";
 
     private static DeskScene scene;
     private static DeskBrowser ann;
@@ -59,7 +59,7 @@ class DeskLookUpIT {
                 .isEmpty();
         assertThat(submit(CALLER, "lamp-1"))
                 .contains(
-                        "now registered for the caller antiques",
+                        "now registered for the shop antiques",
                         "Payment lamp-1",
                         "by others €30.00 Left €10.00",
                         "made no later than");
@@ -68,7 +68,7 @@ class DeskLookUpIT {
         assertThat(ann.press("Update from Stripe").assertAccessible().text())
                 .contains("Captured €100.00", "Left €70.00");
         assertThat(lookUp(charge, "gallery", "vase-1"))
-                .contains("already registered, for the caller antiques", "Payment lamp-1");
+                .contains("already registered, for the shop antiques", "Payment lamp-1");
 
         ann.follow("Refund this payment")
                 .type("Amount", "20")
@@ -103,7 +103,7 @@ class DeskLookUpIT {
                 .set("caller", "nobody");
         assertThat(post(form.set(
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
-                .contains("Choose a provider and a caller");
+                .contains("Choose a provider and a shop");
 
         ann.open("/desk/new-refund?payment=pi_lookuplost").follow("Look for a payment at the provider");
         assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
