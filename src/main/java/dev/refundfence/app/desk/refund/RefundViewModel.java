@@ -183,9 +183,10 @@ public record RefundViewModel(
     /**
      * The one payout that the provider itself has confirmed for this refund, as paid or pending; null if there is none, or if more money
      * counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
+     * Also null during a review that rests on {@link #totalsAroundSend}, because a total proves no single payout.
      */
     public @Nullable Outflow provenPayout() {
-        return unreversedOutflows(OutflowKind.REFUND).count() != 1
+        return unreversedOutflows(OutflowKind.REFUND).count() != 1 || (isInReview() && totalsAroundSend() != null)
                 ? null
                 : uncontradictedConfirmedPayouts()
                         .filter(own -> own.status().proven() != null)
