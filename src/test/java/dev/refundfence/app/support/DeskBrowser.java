@@ -18,6 +18,7 @@ import dev.refundfence.services.StackOperators.Operator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -60,9 +62,12 @@ public final class DeskBrowser implements AutoCloseable {
             }""";
 
     private static final Set<String> WALKED = ConcurrentHashMap.newKeySet();
+    private static final String PICTURES = System.getProperty("desk.pictures");
+    private static final AtomicInteger PICTURED = new AtomicInteger();
     private static Browser chromium;
 
     public final Page page;
+    private boolean showsAnswerToForm;
     private final String url;
     private final boolean javaScript;
     private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
@@ -85,6 +90,11 @@ public final class DeskBrowser implements AutoCloseable {
             }
         });
         page = context.newPage();
+        page.onRequest(request -> {
+            if (request.isNavigationRequest()) {
+                showsAnswerToForm = request.method().equals("POST");
+            }
+        });
     }
 
     /** Not logged in. {@code url}: the application's. */
@@ -270,8 +280,41 @@ public final class DeskBrowser implements AutoCloseable {
             assertFits(2560, ColorScheme.DARK);
         }
         assertFits(360, ColorScheme.DARK);
+        if (PICTURES != null) {
+            savePicturesInBothLanguages();
+        }
         show(1280, ColorScheme.LIGHT);
         return this;
+    }
+
+    /** The other language needs the page to be opened again, which the answer to a form cannot be. */
+    private void savePicturesInBothLanguages() {
+        String name =
+                PICTURED.incrementAndGet() + URI.create(page.url()).getPath().replace('/', '-');
+        savePictures(name);
+        if (!showsAnswerToForm) {
+            try (DeskBrowser other = inLanguage(url, language().equals("en") ? "zh-TW" : "en-US")) {
+                other.page.context().addCookies(page.context().cookies());
+                other.page.navigate(page.url());
+                other.page.evaluate(axe());
+                other.assertFits(1280, ColorScheme.LIGHT);
+                other.assertFits(360, ColorScheme.DARK);
+                other.savePictures(name);
+            }
+        }
+    }
+
+    private void savePictures(String name) {
+        for (int width : List.of(1280, 360)) {
+            show(width, ColorScheme.LIGHT);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setPath(Folders.home().resolve(PICTURES).resolve(name + "-" + language() + "-" + width + ".png")));
+        }
+    }
+
+    private String language() {
+        return page.locator("html").getAttribute("lang");
     }
 
     private void assertFits(int width, ColorScheme scheme) {
@@ -285,10 +328,10 @@ public final class DeskBrowser implements AutoCloseable {
         assertThat((Integer) page.evaluate("document.documentElement.scrollWidth"))
                 .as("the width of %s", page.url())
                 .isLessThanOrEqualTo(width);
-        assertThat((List<?>) page.locator(".side a, .work .amount, .held .num strong, .today dd")
+        assertThat((List<?>) page.locator(".side a, td.num, .held .num strong, .today dd")
                         .evaluateAll("all => all.filter(one => one.getBoundingClientRect().right > innerWidth)"
                                 + ".map(one => one.textContent)"))
-                .as("the menu's entries and the inbox's amounts that are off a screen of %d pixels", width)
+                .as("the menu's entries and the amounts that are off a screen of %d pixels", width)
                 .isEmpty();
     }
 

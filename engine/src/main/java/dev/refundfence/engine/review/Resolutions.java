@@ -109,10 +109,22 @@ public final class Resolutions {
                 .collect(Collectors.groupingBy(Subject::caller));
         return transactions.read(sql -> {
             List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
-                    .flatMap(own -> DecisionFactsReader.readWithoutLock(sql, own.getKey(), own.getValue(), this::suggestedDetails).stream())
+                    .flatMap(own ->
+                            DecisionFactsReader.readWithoutLock(
+                                    sql, own.getKey(), own.getValue(), this::suggestedDetails)
+                                    .stream())
                     .toList();
-            Function<PaymentsRecord, AloneAllowance> allowances = permissions.alone().allowances(sql, found.stream().map(DecisionFactsReader.Displayed::payment).toList());
-            return found.stream().collect(Collectors.toMap(DecisionFactsReader.Displayed::subject, shown -> toReviewState(shown, allowances.apply(shown.payment()))));
+            Function<PaymentsRecord, AloneAllowance> allowances = permissions
+                    .alone()
+                    .allowances(
+                            sql,
+                            found.stream()
+                                    .map(DecisionFactsReader.Displayed::payment)
+                                    .toList());
+            return found.stream()
+                    .collect(Collectors.toMap(
+                            DecisionFactsReader.Displayed::subject,
+                            shown -> toReviewState(shown, allowances.apply(shown.payment()))));
         });
     }
 
@@ -135,7 +147,11 @@ public final class Resolutions {
             PaymentsRecord row = PaymentTables.find(sql, payment.caller().value(), payment.paymentId());
             return row == null
                     ? 0
-                    : permissions.alone().allowances(sql, List.of(row)).apply(row).leftMinor(PaymentTables.readBooks(sql, row), null);
+                    : permissions
+                            .alone()
+                            .allowances(sql, List.of(row))
+                            .apply(row)
+                            .leftMinor(PaymentTables.readBooks(sql, row), null);
         });
     }
 
@@ -365,6 +381,8 @@ public final class Resolutions {
         }
         if (mode == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
+                        || (resolution == Resolution.BOTH_OWED
+                                && facts.reviewState(List.of()).soleSuspect() == null)
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK,

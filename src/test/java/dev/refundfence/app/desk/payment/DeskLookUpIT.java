@@ -25,7 +25,7 @@ class DeskLookUpIT {
 
     private static final String CALLER = "antiques";
     private static final String ID = "Provider’s id of the payment";
-    private static final String ORDER = "The caller’s order number (optional)";
+    private static final String ORDER = "The shop’s order number (optional)";
 
     private static DeskScene scene;
     private static DeskBrowser ann;
@@ -59,7 +59,7 @@ class DeskLookUpIT {
                 .isEmpty();
         assertThat(submit(CALLER, "lamp-1"))
                 .contains(
-                        "now registered for the caller antiques",
+                        "now registered for the shop antiques",
                         "Payment lamp-1",
                         "by others €30.00 Left €10.00",
                         "made no later than");
@@ -68,13 +68,13 @@ class DeskLookUpIT {
         assertThat(ann.press("Update from Stripe").assertAccessible().text())
                 .contains("Captured €100.00", "Left €70.00");
         assertThat(lookUp(charge, "gallery", "vase-1"))
-                .contains("already registered, for the caller antiques", "Payment lamp-1");
+                .contains("already registered, for the shop antiques", "Payment lamp-1");
 
         ann.type("Amount to refund, in EUR", "20").press("Refund this payment").type("Reason", "ticket 7");
         String key = ann.press("Ask for approval").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
-                    .contains("€30.00 of this payment was given back in another way", "Caller antiques");
+                    .contains("€30.00 of this payment was given back in another way", "Shop antiques");
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");
@@ -100,7 +100,7 @@ class DeskLookUpIT {
                 .set("caller", "nobody");
         assertThat(post(form.set(
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
-                .contains("Choose a provider and a caller");
+                .contains("Choose a provider and a shop");
 
         ann.open("/desk/new-refund/provider").type(ID, "pi_lookuplost");
         assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
@@ -152,7 +152,7 @@ class DeskLookUpIT {
 
     private static String submit(String shop, String order) {
         return ann.select("Provider", "Stripe")
-                .select("Caller", shop)
+                .select("Shop", shop)
                 .type(ORDER, order)
                 .press("Find and register")
                 .text();
