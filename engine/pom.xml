@@ -218,6 +218,7 @@
                 <include>dev/refundfence/engine/calls/Worker.class</include>
                 <include>dev/refundfence/engine/calls/ScriptedGateway*.class</include>
                 <include>dev/refundfence/engine/fence/ForcedDecisions.class</include>
+                <include>dev/refundfence/engine/review/ReviewFixture.class</include>
               </includes>
               <excludes><exclude>**/*Test.class</exclude></excludes>
             </configuration>

@@ -388,6 +388,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 paidRefundId == null ? 0 : books.refund(paidRefundId).amountMinor();
             case RECORD_TRANSFER -> 0;
+            // Such as move_payment, which changes who may refund all of the payment, and under which limits.
             default -> Long.MAX_VALUE;
         };
         return Math.max(touchedMinor, named == null ? 0 : named.minor());
