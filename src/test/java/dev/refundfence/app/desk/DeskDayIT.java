@@ -61,33 +61,6 @@ class DeskDayIT {
     }
 
     @Test
-    @Order(0)
-    void twenty_equal_reviews_are_settled_together_and_each_is_paid_once() {
-        List<String> keys =
-                IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
-        scene.refundedByHand(keys, AMOUNT);
-        ann.open(scene.page("refund", keys.getFirst())).assertAccessible();
-        ann.open("/desk").takeClicks();
-        bob.takeClicks();
-
-        ann.follow("Decide together for “Other money has left")
-                .activate(ann.page.locator(".selection a").first())
-                .assertAccessible();
-        assertThat(decide(ann, "Both are owed", "Decide the selected")).contains("20 of 20 saved");
-        bob.open("/desk")
-                .follow("Approve together for “Decision waits")
-                .activate(bob.page.locator(".selection a").first());
-        assertThat(bob.text()).contains("Other money: €89.90");
-        assertThat(bob.press("Approve the selected").text()).contains("20 of 20 saved");
-
-        int clicks = ann.takeClicks() + bob.takeClicks();
-        System.out.println("Errand \"settle twenty equal reviews\": " + clicks + " clicks, 2 people");
-        assertThat(clicks).isEqualTo(7);
-        keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
-        assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8990L, 8990L));
-    }
-
-    @Test
     @Order(1)
     void an_open_page_is_told_of_a_change_and_does_not_move() {
         ann.page.clock().install();
@@ -138,7 +111,6 @@ class DeskDayIT {
 
             assertThat(ann.open(scene.page("refund", "return-20391"))
                             .assertAccessible()
-                            .picture("refund-unknown")
                             .text())
                     .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not pay the customer")
                     .doesNotContain("not been paid", "was refunded");
@@ -154,7 +126,6 @@ class DeskDayIT {
     void a_refund_in_review_tells_the_customer_what_the_provider_has_paid() {
         assertThat(ann.open(scene.page("refund", "return-20418"))
                         .assertAccessible()
-                        .picture("refund-review")
                         .text())
                 .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
                 .doesNotContainIgnoringCase("not confirmed");
@@ -206,18 +177,11 @@ class DeskDayIT {
         ann.open("/desk/providers")
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
-        ann.open("/desk").assertAccessible().picture("inbox").pictureOnPhone("inbox-phone");
-        Locator otherLanguage = ann.page.locator(".languages button");
-        ann.activate(otherLanguage).assertAccessible().picture("inbox-zh").pictureOnPhone("inbox-phone-zh");
-        ann.activate(otherLanguage);
+        ann.open("/desk").assertAccessible().picture("inbox");
         ann.open("/desk/many?cause=refused_for_now").picture("many");
-        ann.open(scene.page("refund", "return-20431")).picture("approve");
+        ann.open(scene.page("refund", "return-20431")).assertAccessible();
         ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
-        ann.open("/desk/providers").show(1280, ColorScheme.DARK);
-        ann.picture("providers")
-                .type("Reason to resume Ledger", "over")
-                .press("Resume Ledger")
-                .show(1280, ColorScheme.LIGHT);
+        ann.open("/desk/providers").type("Reason to resume Ledger", "over").press("Resume Ledger");
     }
 
     @Test
@@ -283,25 +247,14 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void a_refund_above_the_approval_limit_is_approved_with_two_clicks_from_the_inbox() {
+    void a_refund_above_the_approval_limit_is_counted_in_the_menu_until_it_is_approved() {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
+        assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
         assertThat(bob.open(scene.page("refund", "return-30001")).text())
                 .contains("CHF 900.00 Waiting for approval", "A second person checks it");
-        assertThat(bob.page.getByText("Check and approve").getAttribute("href"))
-                .isEqualTo(scene.page("approval", "return-30001"));
-        ann.open("/desk")
-                .follow("1 Waits for approval")
-                .assertAccessible()
-                .picture("approvals")
-                .pictureOnPhone("approvals-phone");
-        assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
-        bob.takeClicks();
 
-        bob.follow("Order pay-return-30001").press("Approve and send");
+        bob.follow("Check and approve").press("Approve and send");
 
-        int clicks = bob.takeClicks();
-        System.out.printf("Errand 'approve': %d clicks, 1 person%n", clicks);
-        assertThat(bob.text()).contains("1 refund is approved");
         assertThat(bob.page.locator("nav .count").count()).isZero();
         scene.shop.awaitState("return-30001", "succeeded");
     }

@@ -201,7 +201,6 @@ class DeskIT {
         scene.refundedByHand("return-40212", AMOUNT);
         assertThat(ann.open(scene.page("refund", "return-40212"))
                         .assertAccessible()
-                        .picture("suspect")
                         .text())
                 .contains("Possibly paid already", "€15.00 Confirmed");
 
@@ -222,7 +221,6 @@ class DeskIT {
         assertThat(ann.follow("return-40212")
                         .follow("Clear it up")
                         .assertAccessible()
-                        .picture("payment")
                         .text())
                 .contains("Booked as paid, but now in doubt: €15.00", "Does not count");
     }

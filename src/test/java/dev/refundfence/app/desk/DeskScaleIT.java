@@ -27,9 +27,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -40,7 +42,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.http.HttpHeaders;
 
-/** The desk with a million refunds and 5,000 reviews. Times depend on the machine, so they are printed; sizes, statements and rows read are asserted. */
+/**
+ * The desk with a million refunds and 5,000 reviews, compared with 2,000 refunds and 10 reviews. Times depend on the machine, so they are
+ * printed; sizes, statements and rows read are asserted.
+ */
 @Tag("service")
 @Tag("long")
 @Tag("desk")
@@ -48,20 +53,23 @@ class DeskScaleIT {
 
     private static final int REFUNDS = Integer.getInteger("desk.refunds", 1_000_000);
     private static final int LARGEST_PAGE_BYTES = 150_000;
+    private static final int FEW_REFUNDS = 2_000;
+    private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
 
     // A window of the search has 10,000 refunds, each read in up to six indexes. The inbox reads its 4,000 listed
-    // entries
-    // twice, and today's 2,700 refunds.
+    // entries twice, and today's 2,700 refunds.
     private static final long MOST_ROWS_READ = 100_000;
 
-    // Fewer than the rows of any list. InboxTest holds that the number does not grow with them.
-    private static final long MOST_STATEMENTS = 49;
+    // A list that is empty with few refunds skips some statements. One for each row would add at least 40.
+    private static final long MOST_FURTHER_STATEMENTS = 5;
     private static final int TRIES = 5;
 
     private static final HttpClient CLIENT = HttpClient.newBuilder()
             .cookieHandler(new CookieManager())
             .followRedirects(HttpClient.Redirect.NORMAL)
             .build();
+
+    private static final Map<String, Long> STATEMENTS_WITH_FEW = new HashMap<>();
 
     private static Stack stack;
     private static Connection administrator;
@@ -73,16 +81,27 @@ class DeskScaleIT {
         // The sweep would start a workflow for each refund in review.
         StackPlan plan = StackPlan.temporary(Folders.createTemporary("desk-scale"))
                 .with("REFUNDS_SWEEP_EVERY", "1h")
-                .with("REFUNDS_ADMISSION_TIMEOUT", "1h");
+                .with("REFUNDS_ADMISSION_TIMEOUT", "1h")
+                .with("REFUNDS_DESK_SEARCHMETADATA", "email")
+                .with("REFUNDS_ALONE_PERPAYMENT_EUR", "5000")
+                .with("REFUNDS_ALONE_PERDAY_EUR", "50000");
         stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
         administrator = stack.database().connectAsAdministrator();
         administrator.setCatalog(stack.applicationSchema().url().replaceAll(".*/|\\?.*", ""));
         // On a busy machine a batch takes longer than the usual time-out.
         administrator.setNetworkTimeout(Runnable::run, 0);
         sql = administrator.createStatement();
+        logIn();
+        ManyRefunds.replaceAll(sql, FEW_REFUNDS);
+        for (String page : pages()) {
+            STATEMENTS_WITH_FEW.put(withoutCursor(page), measure(page).statements());
+        }
         long start = System.nanoTime();
-        ManyRefunds.fill(sql, REFUNDS);
+        ManyRefunds.replaceAll(sql, REFUNDS);
         System.out.printf(Locale.ROOT, "%,d refunds stored in %d s%n", REFUNDS, millisSince(start) / 1_000);
+    }
+
+    private static void logIn() throws IOException, InterruptedException {
         var operator = stack.operators().first();
         String token = matches(
                         "name=\"_csrf\" value=\"([^\"]+)", get("/desk/login").body())
@@ -110,17 +129,18 @@ class DeskScaleIT {
                         get("/desk").body())
                 .getFirst();
         Set<String> pages = new LinkedHashSet<>(matches("href=\"([^\"]+)", navigation));
-        LocalDate day = LocalDate.now(ZoneOffset.UTC).minusDays(100);
+        LocalDate day = TODAY.minusDays(100);
         String oneDay = "from=" + day + "&to=" + day;
         Stream.of(
-                        "q=return-00020021",
-                        "q=order-00020021",
-                        "q=pi_order-00020021",
-                        "q=re_00020021",
-                        "q=74000000000000000020021",
-                        "q=20021",
+                        "q=return-00001021",
+                        "q=order-00001021",
+                        "q=pi_order-00001021",
+                        "q=re_00001021",
+                        "q=74000000000000000001021",
+                        "q=1021",
                         "q=19.99",
                         "q=42.37",
+                        "q=c1021@example.com",
                         "q=nothing",
                         "state=failed",
                         "state=on_its_way",
@@ -144,17 +164,17 @@ class DeskScaleIT {
                         "?cause=outcome_unknown&from=100",
                         "/news?seen=0",
                         "/many?cause=outcome_unknown",
-                        "/refund?caller=shop&key=return-00020021",
-                        "/refund?caller=shop&key=return-00020011",
-                        "/payment?caller=shop&id=order-00020021",
+                        "/refund?caller=shop&key=return-00001021",
+                        "/refund?caller=shop&key=return-00001011",
+                        "/payment?caller=shop&id=order-00001021",
                         "/batches",
                         "?cause=held_approval",
                         "/many?cause=returned",
                         "/providers",
                         "/audit",
-                        "/approval?caller=shop&key=return-00020013",
+                        "/approval?caller=shop&key=return-00001013",
                         "/audit?who=nobody",
-                        "/audit?key=return-00020013",
+                        "/audit?key=return-00001013",
                         "/audit?action=resolve",
                         "/audit?" + oneDay,
                         "/zone")
@@ -165,45 +185,58 @@ class DeskScaleIT {
 
     @Test
     @Timeout(600)
-    void no_page_is_large_or_takes_many_statements_or_reads_many_rows() throws Exception {
+    void no_page_is_large_or_reads_many_rows_or_takes_more_statements_than_with_few_refunds() throws Exception {
         List<String> faults = new ArrayList<>();
-        System.out.println("first ms | median ms |  KB | statements | rows read | page");
+        System.out.println("first ms | median ms |  KB | statements with few | with many | rows read | page");
         for (String page : pages()) {
-            long[] millis = new long[TRIES + 1];
-            long rows = Long.MAX_VALUE;
-            long statements = Long.MAX_VALUE;
-            HttpResponse<String> response = null;
-            for (int i = 0; i <= TRIES; i++) {
-                long before = sumOfCounters("Handler_read%");
-                long selectsBefore = sumOfCounters("Com_select");
-                long start = System.nanoTime();
-                response = get(page);
-                millis[i] = millisSince(start);
-                // The counters are the whole server's, and background tasks only add to them.
-                statements = Math.min(statements, sumOfCounters("Com_select") - selectsBefore);
-                rows = Math.min(rows, sumOfCounters("Handler_read%") - before);
-            }
-            Arrays.sort(millis, 1, millis.length);
-            int bytes = response.body().getBytes(StandardCharsets.UTF_8).length;
+            Cost cost = measure(page);
+            long withFew = STATEMENTS_WITH_FEW.get(withoutCursor(page));
             String line = String.format(
                     Locale.ROOT,
-                    "%8d | %9d | %3d | %10d | %9d | %s",
-                    millis[0],
-                    millis[1 + TRIES / 2],
-                    bytes / 1_000,
-                    statements,
-                    rows,
+                    "%8d | %9d | %3d | %19d | %9d | %9d | %s",
+                    cost.firstMillis(),
+                    cost.medianMillis(),
+                    cost.bytes() / 1_000,
+                    withFew,
+                    cost.statements(),
+                    cost.rows(),
                     page);
             System.out.println(line);
-            if (response.statusCode() / 100 != 2
-                    || response.uri().getPath().contains("login")
-                    || bytes > LARGEST_PAGE_BYTES
-                    || statements > MOST_STATEMENTS
-                    || rows > MOST_ROWS_READ) {
-                faults.add("HTTP " + response.statusCode() + line);
+            if (cost.bytes() > LARGEST_PAGE_BYTES
+                    || cost.statements() > withFew + MOST_FURTHER_STATEMENTS
+                    || cost.rows() > MOST_ROWS_READ) {
+                faults.add(line);
             }
         }
         assertThat(faults).isEmpty();
+    }
+
+    private record Cost(long firstMillis, long medianMillis, int bytes, long statements, long rows) {}
+
+    private static Cost measure(String page) throws Exception {
+        long[] millis = new long[TRIES + 1];
+        long rows = Long.MAX_VALUE;
+        long statements = Long.MAX_VALUE;
+        int bytes = 0;
+        for (int i = 0; i <= TRIES; i++) {
+            long rowsBefore = sumOfCounters("Handler_read%");
+            long selectsBefore = sumOfCounters("Com_select");
+            long start = System.nanoTime();
+            HttpResponse<String> response = get(page);
+            millis[i] = millisSince(start);
+            // The counters are the whole server's, and background tasks only add to them.
+            statements = Math.min(statements, sumOfCounters("Com_select") - selectsBefore);
+            rows = Math.min(rows, sumOfCounters("Handler_read%") - rowsBefore);
+            bytes = response.body().getBytes(StandardCharsets.UTF_8).length;
+            assertThat(response.statusCode()).as(page).isBetween(200, 299);
+            assertThat(response.uri().getPath()).as(page).doesNotContain("login");
+        }
+        Arrays.sort(millis, 1, millis.length);
+        return new Cost(millis[0], millis[1 + TRIES / 2], bytes, statements, rows);
+    }
+
+    private static String withoutCursor(String page) {
+        return page.replaceFirst("after=[^&]*", "after");
     }
 
     @Test

@@ -13,6 +13,19 @@ final class ManyRefunds {
 
     private static final int BATCH = 50_000;
 
+    private static final List<String> TABLES = List.of(
+            "refund_jobs",
+            "payments",
+            "outflows",
+            "refund_attempts",
+            "refund_transitions",
+            "provider_observations",
+            "review_resolutions",
+            "operator_actions",
+            "metadata_index",
+            "settlement_files",
+            "settlement_lines");
+
     private static final String JOBS = """
             INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                 amount_minor, currency, reason, state, next_action, attempt, next_run_at, first_sent_at,
@@ -49,6 +62,8 @@ final class ManyRefunds {
             @jobs AND state IN ('succeeded', 'returned')""", """
             INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, outcome, ended_at, ended_as, worker)
             SELECT id, 1, LPAD(id, 36, '0'), 'send', created_at, created_at, 'succeeded', created_at, 'completed', 'worker' @jobs""", """
+            INSERT INTO metadata_index (job_id, entry_hash, created_at)
+            SELECT id, LEFT(SHA2(CONCAT('email=c', id, '@example.com'), 256), 32), created_at @jobs AND id % 10 = 1""", """
             INSERT INTO refund_transitions (job_id, attempt, to_state, cause, actor, at)
             SELECT id, 0, 'ready', 'accepted', 'caller shop', created_at @jobs""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, attempt, provider_key,
@@ -90,8 +105,13 @@ final class ManyRefunds {
 
     private ManyRefunds() {}
 
-    /** The refunds get the ids 1 to {@code count}, and the last was asked for now. */
-    static void fill(Statement sql, int count) throws SQLException {
+    /** Empties the tables first. The refunds get the ids 1 to {@code count}, and the last was asked for now. */
+    static void replaceAll(Statement sql, int count) throws SQLException {
+        sql.execute("SET foreign_key_checks = 0");
+        for (String table : TABLES) {
+            sql.execute("TRUNCATE TABLE " + table);
+        }
+        sql.execute("SET foreign_key_checks = 1");
         sql.execute("SET sql_log_bin = 0, @now = UTC_TIMESTAMP(), @count = " + count);
         for (int low = 1; low <= count; low += BATCH) {
             int high = Math.min(count, low + BATCH - 1);
@@ -104,7 +124,6 @@ final class ManyRefunds {
         for (String insert : FILES) {
             sql.execute(insert);
         }
-        sql.execute("ANALYZE TABLE refund_jobs, payments, outflows, refund_attempts, refund_transitions,"
-                + " provider_observations, review_resolutions, operator_actions, settlement_lines");
+        sql.execute("ANALYZE TABLE " + String.join(", ", TABLES));
     }
 }

@@ -223,8 +223,27 @@ public final class DeskBrowser implements AutoCloseable {
         return activate(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(link)));
     }
 
+    /** Searches with the field beside the menu. That counts as no click. */
+    public DeskBrowser search(String text) {
+        Locator field = page.locator(".search input");
+        tabTo(field);
+        page.keyboard().insertText(text);
+        return pressEnterOn(field);
+    }
+
+    /** Chooses a file for the field with this label. */
+    public DeskBrowser attach(String label, Path file) {
+        clicks++;
+        page.getByLabel(label).setInputFiles(file);
+        return this;
+    }
+
     public DeskBrowser activate(Locator target) {
         clicks++;
+        return pressEnterOn(target);
+    }
+
+    private DeskBrowser pressEnterOn(Locator target) {
         tabTo(target);
         AtomicBoolean loaded = new AtomicBoolean();
         Consumer<Page> listener = any -> loaded.set(true);
@@ -343,13 +362,6 @@ public final class DeskBrowser implements AutoCloseable {
     /** With {@code -Drefunds.rewrite-docs=true}, saves the page as {@code docs/images/desk-NAME.png}. */
     public DeskBrowser picture(String name) {
         return pictureAs("desk-" + name);
-    }
-
-    /** As {@link #picture}, at a phone's width. */
-    public DeskBrowser pictureOnPhone(String name) {
-        show(360, ColorScheme.LIGHT);
-        picture(name).show(1280, ColorScheme.LIGHT);
-        return this;
     }
 
     /** The same, as {@code docs/images/NAME.png}. */

@@ -56,12 +56,14 @@ public final class DeskScene implements AutoCloseable {
         return stripe.paidOrPendingAmounts(atStripe(key));
     }
 
+    /** Registers the payment of this key, without a refund. */
+    public void capture(String key, Money amount) {
+        stripe.capture(atStripe(key), amount.minor(), amount.currency().toLowerCase(Locale.ROOT));
+        shop.register("pay-" + key, new Payment.ProviderRef("stripe", StripeAccount.NAME, atStripe(key)), amount);
+    }
+
     public void ask(String key, Money amount, String reason) {
-        stripe.capture(atStripe(key), amount.minor() * 2, amount.currency().toLowerCase(Locale.ROOT));
-        shop.register(
-                "pay-" + key,
-                new Payment.ProviderRef("stripe", StripeAccount.NAME, atStripe(key)),
-                new Money(amount.minor() * 2, amount.currency()));
+        capture(key, new Money(amount.minor() * 2, amount.currency()));
         assertThat(shop.refunds().request(new NewRefund(key, "pay-" + key, amount, reason, Map.of())))
                 .isEqualTo(new Acceptance.Accepted());
     }

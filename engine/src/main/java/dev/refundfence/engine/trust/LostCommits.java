@@ -161,7 +161,7 @@ public record LostCommits(
 
     /** Whether commits are lost, and operators have not yet vouched that the callers have repeated their requests. */
     public boolean mayLackRefunds() {
-        return check == LossCheck.FAILED || (lostUntil != null && epoch > webhookGapClosedEpoch);
+        return check.mayLackCommits() || (lostUntil != null && epoch > webhookGapClosedEpoch);
     }
 
     // This instance may send only during a short lease that starts with each check of the database for lost commits.

@@ -167,10 +167,7 @@ class DeskBatchIT {
             assertThat(result).noneMatch(line -> line.contains("@example.com"));
             assertThat(result.get(1)).contains(",skipped,").endsWith("Status: failed");
 
-            uploadExport(ann, rows.reversed())
-                    .assertAccessible()
-                    .picture("batch-columns")
-                    .type("Occasion", "winter-gala");
+            uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion", "winter-gala");
             ann.select("Column with the status", "Captured").press("Check and show the preview");
             assertThat(ann.text()).contains("Tick the statuses", "true 12 lines false 1 line");
             awaitText(ann.toggle("false").press("Check and show the preview"), "Asked for before");
@@ -218,7 +215,7 @@ class DeskBatchIT {
             awaitText(upload(ann, "演唱會.csv", file.getBytes(UTF_8), "商店", "上傳並檢查"), "5 筆退款，共 NT$7,500");
             assertThat(ann.text()).contains("金額必須大於零", "必須由其他人覆核");
 
-            bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible().picture("batch-preview-zh");
+            bob.open("/desk").follow("批次 演唱會.csv 待覆核").assertAccessible();
             assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
                     .contains("Stripe 已暫停送出")
                     .doesNotContain("預計");

@@ -14,8 +14,6 @@ import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -75,33 +73,6 @@ class DeskNewRefundIT {
                 .text();
     }
 
-    /** The shared stack lets one person refund 50.00 CHF of a payment. */
-    @Test
-    void one_person_refunds_an_order_with_one_search_and_three_clicks() {
-        shop.capture("order-8000", 4_500, "CHF");
-        ann.open("/desk").type("Find a refund or payment", "order-8000").activate(ann.page.locator(".search input"));
-
-        List<String> clicks = new ArrayList<>();
-        if (!ann.page.url().contains("/desk/payment?")) {
-            ann.activate(ann.page.locator("main a[href^='/desk/payment?']"));
-            clicks.add("the order");
-        }
-        assertThat(ann.assertAccessible().text()).contains("Up to CHF 50.00 goes out without a second person");
-        ann.press(REFUND).assertAccessible().picture("refund-dialog");
-        clicks.add(REFUND);
-        assertThat(ann.text()).contains("Refund CHF 45.00?", "It goes out at once");
-        PlaywrightAssertions.assertThat(ann.page.locator("#refund-reason")).isFocused();
-        ann.page.keyboard().insertText("ticket 4711");
-        String key = ann.press("Refund CHF").page.url().replaceAll(".*key=", "");
-        clicks.add("Refund CHF 45.00");
-
-        shop.awaitState(key, "succeeded");
-        assertThat(shop.movedAtLedger("order-8000")).containsExactly(4_500L);
-        assertThat(bob.open("/desk/audit?key=" + key).text())
-                .containsOnlyOnce(stack.operators().first().name() + " Refunded without a second person " + key);
-        System.out.printf("Errand 'refund an order': 1 search, %d clicks %s, 1 person%n", clicks.size(), clicks);
-    }
-
     @Test
     void one_refund_is_asked_for_once_however_often_it_is_sent_and_another_person_approves_it() {
         String payment = "/desk/payment?caller=gallery&id=order-8001";
@@ -109,6 +80,7 @@ class DeskNewRefundIT {
         assertThat(ann.type(AMOUNT, "150").press(REFUND).text()).contains("more than is left", "Left €120.00");
         assertThat(ann.type(AMOUNT, "45,50").press(REFUND).text())
                 .contains("Refund €45.50?", "waits until a second person", "€74.50 of the payment is then left");
+        PlaywrightAssertions.assertThat(ann.page.locator("#refund-reason")).isFocused();
         String dialog = ann.page.url().substring(stack.applicationUrl().length());
         String key = ann.page.locator("[name=key]").inputValue();
         assertThat(shop.storedRefunds(key)).isZero();

@@ -121,15 +121,11 @@ class DeskFindIT {
         String answer = "What you can tell the customer";
         for (String held : List.of(" Mei.Lin@example.com ", "order-7731", ARN, "regular@example.com")) {
             viewer.open("/desk/find").type("Search for", held).press("Search");
-            int clicks = 0;
             if (!viewer.text().contains(answer)) {
                 viewer.activate(
                         viewer.page.locator(".found a[href*='/desk/refund?']").first());
-                clicks++;
             }
             assertThat(viewer.text()).contains(answer, held.startsWith("regular") ? "return-773" : "return-7731");
-            System.out.println(
-                    "Errand \"where is my money?\" by " + held.strip() + ": 1 person, 1 search, clicks: " + clicks);
         }
 
         viewer.open("/desk/find").type("Search for", "regular@example.com").press("Search");
@@ -137,7 +133,7 @@ class DeskFindIT {
         viewer.show(360, ColorScheme.LIGHT);
         Object hiddenPixels =
                 viewer.page.locator("main .scroll").evaluate("list => list.scrollWidth - list.clientWidth");
-        String onPhone = viewer.picture("find-phone").text();
+        String onPhone = viewer.text();
         viewer.show(1280, ColorScheme.LIGHT);
         assertThat(hiddenPixels).isEqualTo(0);
         assertThat(onPhone).contains("order-7732 €1,299.00");
@@ -152,7 +148,7 @@ class DeskFindIT {
         Map.of(7735, -1, 7730, 0, 7731, 36_420, 7732, 47_700, 7733, 60_060, 7734, 86_399)
                 .forEach((number, seconds) -> bookedAt(number, day, seconds));
 
-        viewer.follow("Yesterday").assertAccessible().picture("find");
+        viewer.follow("Yesterday").assertAccessible();
 
         // Other tests share the application, and soon after midnight their refunds are yesterday's too.
         viewer.open(address + "&caller=" + CALLER);

@@ -275,7 +275,7 @@ class InboxTest {
     private static String askedByAnn(String payment) {
         var refund =
                 new RefundRequestService.OperatorRefund("shop", payment, payment, 100, "EUR", "goodwill", false, null);
-        desk.context.getBean(RefundRequestService.class).request(refund, false, "ann");
+        desk.context.getBean(RefundRequestService.class).requestApproval(refund, "ann");
         return payment;
     }
 

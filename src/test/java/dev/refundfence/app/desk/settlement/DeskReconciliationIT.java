@@ -50,9 +50,9 @@ class DeskReconciliationIT {
                 + line(refund("closing2"), "-51.00")
                 + line("re_9Zk4", "-20.00");
         try (var ann = DeskBrowser.at(STACK.applicationUrl())) {
-            ann.logIn(STACK.operators().first()).takeClicks();
+            ann.logIn(STACK.operators().first());
 
-            int clicks = clicksToUpload(ann.follow("Reconciliation"), report);
+            upload(ann.follow("Reconciliation"), report);
             ann.assertAccessible().picture("closing");
 
             assertThat(ann.text())
@@ -70,10 +70,7 @@ class DeskReconciliationIT {
             ann.activate(entry);
             ann.type("What you found out", "ticket 4711").press("Explain the ticked ones");
             assertThat(ann.text()).contains("Tick the differences");
-            ann.takeClicks();
             ann.toggle("closing2").toggle("re_9Zk4").press("Explain the ticked ones");
-            System.out.printf(
-                    "Errand 'close a day', with two differences: %d clicks, 1 person%n", clicks + ann.takeClicks());
             assertThat(ann.text())
                     .contains("2 differences are explained.", "Nothing is open.", "Explained by operator ticket 4711");
             assertThat(ann.download("Download the statement")).contains("Nothing is open.");
@@ -116,21 +113,13 @@ class DeskReconciliationIT {
     }
 
     private DeskBrowser upload(DeskBrowser desk, String report) throws IOException {
-        clicksToUpload(desk, report);
-        return desk;
-    }
-
-    /** Uploads the report. Choosing the file counts as a click, and waiting for the comparison does not. */
-    private int clicksToUpload(DeskBrowser desk, String report) throws IOException {
         desk.select("Provider", "stripe")
-                .page
-                .getByLabel("Settlement file")
-                .setInputFiles(Files.writeString(folder.resolve("payout.csv"), report));
-        int clicks = desk.press("Compare with our records").takeClicks() + 1;
+                .attach("Settlement file", Files.writeString(folder.resolve("payout.csv"), report))
+                .press("Compare with our records");
         while (desk.text().contains("This goes on if you leave the page")) {
             desk.follow("Look again");
         }
-        return clicks;
+        return desk;
     }
 
     /** Returns Stripe's id of a booked refund of 15.00 EUR. */

@@ -1,0 +1,183 @@
+package dev.refundfence.app.desk;
+
+import static dev.refundfence.app.support.DeskScene.decide;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.DeskScene;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Waits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Support's five usual errands in a real browser. Each begins in the inbox, uses only what the pages offer, and prints its clicks and
+ * people. Typing is no click, and a search is counted apart.
+ */
+@EndToEndTest
+@Tag("long")
+@Tag("desk")
+class DeskErrandsIT {
+
+    private static final Money AMOUNT = new Money(8990, "EUR");
+
+    private static DeskScene scene;
+    private static DeskBrowser ann;
+    private static DeskBrowser bob;
+
+    @BeforeAll
+    static void start() {
+        DeskBrowser.assumeInstalled();
+        scene = new DeskScene("web-shop");
+        ann = scene.ann();
+        bob = DeskBrowser.at(scene.stack.applicationUrl())
+                .logIn(scene.stack.operators().second());
+    }
+
+    @AfterAll
+    static void stop() {
+        if (scene != null) {
+            ann.close();
+            bob.close();
+            scene.close();
+        }
+    }
+
+    @BeforeEach
+    void forgetClicks() {
+        ann.takeClicks();
+        bob.takeClicks();
+    }
+
+    /** The shared stack lets one person refund 50.00 CHF of a payment. */
+    @Test
+    void refund_an_order() {
+        scene.capture("18000", new Money(4_500, "CHF"));
+
+        assertThat(search("pay-18000").assertAccessible().text())
+                .contains("Up to CHF 50.00 goes out without a second person");
+        ann.press("Refund this payment").assertAccessible().picture("refund-dialog");
+        assertThat(ann.text()).contains("Refund CHF 45.00?", "It goes out at once");
+        String key =
+                ann.type("Reason", "ticket 4711").press("Refund CHF").page.url().replaceAll(".*key=", "");
+
+        assertEffort("refund an order, after one search", 2, 1);
+        scene.shop.awaitState(key, "succeeded");
+        assertThat(scene.moved("18000")).containsExactly(4_500L);
+        assertThat(bob.open("/desk/audit?key=" + key).text())
+                .containsOnlyOnce(scene.stack.operators().first().name() + " Refunded without a second person " + key);
+    }
+
+    @Test
+    void where_is_my_money() {
+        scene.capture("18001", AMOUNT);
+        scene.shop
+                .refunds()
+                .request(new NewRefund(
+                        "return-18001", "pay-18001", AMOUNT, "Too small", Map.of("email", "Kai@example.com")));
+        scene.shop.awaitState("return-18001", "succeeded");
+        String[] answer = {"What you can tell the customer", "€89.90 was refunded"};
+
+        assertThat(search("kai@example.com").assertAccessible().text()).contains(answer);
+        assertThat(ann.takeClicks()).as("after a search for the e-mail address").isZero();
+        assertThat(search("pay-18001").assertAccessible().follow("return-18001").text())
+                .contains(answer);
+
+        assertEffort("where is my money, after one search for the order", 1, 1);
+    }
+
+    @Test
+    void approve_a_refund() {
+        scene.ask("return-18002", new Money(90_000, "CHF"), "Never arrived");
+        ann.open("/desk?cause=held_approval").assertAccessible();
+
+        bob.open("/desk").assertAccessible().follow("Order pay-return-18002").assertAccessible();
+        assertThat(bob.press("Approve and send").text()).contains("1 refund is approved");
+
+        assertEffort("approve a refund", 2, 1);
+        scene.shop.awaitState("return-18002", "succeeded");
+        assertThat(scene.moved("return-18002")).containsExactly(90_000L);
+    }
+
+    @Test
+    void settle_twenty_equal_reviews() {
+        List<String> keys =
+                IntStream.range(0, 20).mapToObj(i -> "return-" + (19000 + i)).toList();
+        scene.refundedByHand(keys, AMOUNT);
+        ann.open(scene.page("refund", keys.getFirst())).assertAccessible();
+
+        ann.open("/desk")
+                .follow("Decide together for “Other money has left")
+                .activate(ann.page.locator(".selection a").first())
+                .assertAccessible();
+        assertThat(decide(ann, "Both are owed", "Decide the selected")).contains("20 of 20 saved");
+        bob.open("/desk")
+                .follow("Approve together for “Decision waits")
+                .activate(bob.page.locator(".selection a").first());
+        assertThat(bob.assertAccessible().text()).contains("Other money: €89.90");
+        assertThat(bob.press("Approve the selected").text()).contains("20 of 20 saved");
+
+        assertEffort("settle twenty equal reviews", 7, 2);
+        keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
+        assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8990L, 8990L));
+    }
+
+    @Test
+    void close_a_day_with_one_difference(@TempDir Path folder) throws IOException {
+        scene.ask("return-18003", AMOUNT, "Too large");
+        scene.shop.awaitState("return-18003", "succeeded");
+        String paid = scene.shop.refunds().status("return-18003").orElseThrow().providerRefundId();
+        Path report = Files.writeString(folder.resolve("monday.csv"), """
+                provider_refund_id,amount_minor,currency,status
+                %s,8990,EUR,succeeded
+                re_7Hq2,2000,EUR,succeeded
+                """.formatted(paid));
+
+        ann.open("/desk")
+                .follow("Reconciliation")
+                .assertAccessible()
+                .select("Provider", "stripe")
+                .attach("Settlement file", report)
+                .press("Compare with our records");
+        Locator entry = ann.page.getByText("monday.csv has 1 open difference");
+        String statement = ann.page.url();
+        Waits.awaitUntil(() -> "the file is in the inbox", () -> {
+            ann.open("/desk");
+            return entry.count() == 1;
+        });
+        ann.page.navigate(statement);
+        ann.assertAccessible()
+                .toggle("re_7Hq2")
+                .type("What you found out", "ticket 4711")
+                .press("Explain the ticked ones");
+
+        assertThat(ann.text()).contains("Nothing is open.");
+        assertEffort("close a day with one difference", 6, 1);
+    }
+
+    private static DeskBrowser search(String text) {
+        return ann.open("/desk").search(text);
+    }
+
+    private static void assertEffort(String errand, int clicks, int people) {
+        List<Integer> clicksByPerson = List.of(ann.takeClicks(), bob.takeClicks());
+        int all = clicksByPerson.stream().mapToInt(Integer::intValue).sum();
+        long involved = clicksByPerson.stream().filter(own -> own > 0).count();
+        System.out.printf("Errand: %s. Clicks: %d. People: %d.%n", errand, all, involved);
+        assertThat(all).as("clicks").isEqualTo(clicks);
+        assertThat(involved).as("people").isEqualTo(people);
+    }
+}
