@@ -35,6 +35,11 @@ public final class ReviewService {
         return new ReviewService(resolutions, Resolutions.DecisionMode.BULK);
     }
 
+    /** A copy whose proposals wait for a second operator even within the limits for acting alone. */
+    public ReviewService withApproval() {
+        return new ReviewService(resolutions, Resolutions.DecisionMode.SINGLE_WITH_APPROVAL);
+    }
+
     /** A decision's id, and what became of it: {@code applied}, {@code awaiting_approval} or {@code rejected}. */
     public record Outcome(long id, String status) {}
 

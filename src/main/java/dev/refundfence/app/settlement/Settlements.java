@@ -67,6 +67,7 @@ public final class Settlements {
     private final OpenDifferences openDifferences;
     private final Bulkhead bulkhead;
     private final Semaphore uploadSlots = new Semaphore(MAX_CONCURRENT_FILES);
+    private final Semaphore countingSlot = new Semaphore(1);
     private final Set<Long> fileIdsInProgress = ConcurrentHashMap.newKeySet();
 
     Settlements(RefundsProperties properties, Transactions transactions, Bulkhead bulkhead) {
@@ -223,7 +224,15 @@ public final class Settlements {
                 .uncaughtExceptionHandler((thread, failure) ->
                         LOG.warn("an interrupted comparison could not be resumed, will retry", failure))
                 .start(this::resumeInterruptedComparison);
-        Thread.ofVirtual().name("settlement-count").start(this::countOpenDifferences);
+        if (countingSlot.tryAcquire()) {
+            Thread.ofVirtual().name("settlement-count").start(() -> {
+                try {
+                    countOpenDifferences();
+                } finally {
+                    countingSlot.release();
+                }
+            });
+        }
     }
 
     /** Brings the inbox's numbers of open differences up to date, for the files whose count is due. Logs a failure. */

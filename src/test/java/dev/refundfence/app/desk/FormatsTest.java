@@ -105,7 +105,7 @@ class FormatsTest {
     }
 
     private static ResolutionBody paid(String amount, String currency) {
-        return new DecisionForm("confirm_succeeded", "v", "e", "r", amount, "", currency, "re_1", "")
+        return new DecisionForm("confirm_succeeded", "v", "e", "r", amount, "", currency, "re_1", "", false)
                 .toResolutionBody("EUR");
     }
 }

@@ -16,13 +16,11 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
-import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -270,11 +268,11 @@ public final class PaymentIntake {
      * holds once the provider has taken a send, because a late report about that send must still fit the payment.
      */
     private static void requireCorrectionLosesNoRecord(PaymentBooks books, Payment wrong, Payment right) {
-        Set<ReportSource> onlyInOurRecords = Set.of(ReportSource.HISTORY, ReportSource.CALLER, ReportSource.OPERATOR);
         if (!wrong.providerRef().equals(right.providerRef())
                 && books.outflows().stream()
                         .filter(Outflow::lowersBalance)
-                        .anyMatch(outflow -> outflow.assigned() || onlyInOurRecords.contains(outflow.source()))) {
+                        .anyMatch(outflow ->
+                                outflow.assigned() || outflow.source().isOnlyInOurRecords())) {
             throw conflict(
                     "earlier refunds, a lost dispute or a transfer are recorded for this provider_payment_id; register the"
                             + " right payment under another payment_id");

@@ -616,11 +616,13 @@ public final class RefundIntake {
 
     /**
      * Whether the requester knows what else has left the payment, which an approver would be shown. For example, a script that asks for
-     * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver.
+     * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver. Nor does a balance of zero tell what
+     * else was asked for, as when a dispute has taken all of the payment.
      */
     private static boolean knowsOtherMoney(ValidRefundRequest request, PaymentsRecord payment) {
-        return request.seenRefundableMinor() != null
-                || StoredPayment.of(payment).refundableMinor() == payment.getCapturedMinor();
+        long refundableMinor = StoredPayment.of(payment).refundableMinor();
+        return request.amount().minor() <= refundableMinor
+                && (request.seenRefundableMinor() != null || refundableMinor == payment.getCapturedMinor());
     }
 
     /**

@@ -90,6 +90,8 @@ public final class Resolutions {
     /** Whether the operator decides one refund, or many with one request. */
     public enum DecisionMode {
         SINGLE,
+        /** One decision, of which the operator was told that a second person would check it. It then waits, whatever the limits allow by now. */
+        SINGLE_WITH_APPROVAL,
         /** Every resolution but {@code look_up_again} then needs two operators, because nobody looks at each refund by itself. */
         BULK
     }
@@ -189,7 +191,53 @@ public final class Resolutions {
         if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
             transactions.witnesses().publishTransferCount();
         }
-        return answer;
+        return answer instanceof AwaitingApproval waiting
+                        && mode == DecisionMode.SINGLE
+                        && isTransferWithinAloneLimits(proposal)
+                ? confirmTransferAlone(waiting)
+                : answer;
+    }
+
+    private boolean isTransferWithinAloneLimits(Proposal proposal) {
+        return proposal.resolution() == Resolution.RECORD_TRANSFER
+                && proposal.subject() instanceof Subject.OfPayment payment
+                && Objects.requireNonNull(proposal.details().movedMinor()) <= aloneUpToMinor(payment);
+    }
+
+    /**
+     * A recorded transfer must lower the balance at once, and is confirmed only after the provider has shown its payment. So one operator
+     * takes the same two steps as two do. If a check of the second step fails, the proposal waits for an approver.
+     */
+    private ResolutionAnswer confirmTransferAlone(AwaitingApproval waiting) {
+        return withLockedProposal(waiting.id(), (sql, gap) -> waiting, (locked, stored) -> {
+            if (!stored.isAwaitingApproval()) {
+                return TransactionResult.commit(answerForRepeatedRequest(stored.row()));
+            }
+            DecisionFacts facts = locked.facts();
+            if (!facts.isStillApprovable(stored.snapshot())) {
+                return rollBackWith(waiting);
+            }
+            LoadedDetails details = locked.reader().readDetails(facts, stored.details());
+            DecisionStep obstacle = refusalOrReadFirst(locked, stored.resolution(), details, DecisionMode.SINGLE, true);
+            if (obstacle != null) {
+                return rollBackWith(obstacle instanceof ReadFirst ? obstacle : waiting);
+            }
+            if (!tryToCountAlone(locked, stored.resolution(), details)) {
+                return rollBackWith(waiting);
+            }
+            ReviewResolutionsRecord row = stored.row();
+            stored.writeAuditLog(locked.rows(), facts, Kind.RESOLVE_ALONE, row.getProposedBy(), row.getReason());
+            ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
+            return TransactionResult.commit(new ResolutionEffects(locked.rows(), rules, null, stored).apply(null));
+        });
+    }
+
+    private boolean tryToCountAlone(LockedSubject locked, Resolution resolution, LoadedDetails details) {
+        long minorAtRisk =
+                Objects.requireNonNull(rulesIfProviderKnown(locked.facts())).minorAtRisk(resolution, details);
+        return permissions
+                .alone()
+                .tryToCount(locked.rows().lockPayment(), locked.facts().operationKey(), minorAtRisk);
     }
 
     private ResolutionAnswer storeOrApply(
@@ -200,12 +248,8 @@ public final class Resolutions {
         boolean isLookUp = resolution == Resolution.LOOK_UP_AGAIN;
         boolean isAlone = !isLookUp
                 && mode == DecisionMode.SINGLE
-                && permissions
-                        .alone()
-                        .tryToCount(
-                                locked.rows().lockPayment(),
-                                facts.operationKey(),
-                                rules.minorAtRisk(resolution, details));
+                && resolution != Resolution.RECORD_TRANSFER
+                && tryToCountAlone(locked, resolution, details);
         locked.rows()
                 .sql()
                 .update(REVIEW_RESOLUTIONS)

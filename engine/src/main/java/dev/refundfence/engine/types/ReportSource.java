@@ -22,6 +22,11 @@ public enum ReportSource implements LowerCaseEnum {
     HISTORY,
     OPERATOR;
 
+    /** Whether reading the payment at its provider may not show this money, so that a new registration of the payment would lack it. */
+    public boolean isOnlyInOurRecords() {
+        return this == HISTORY || this == CALLER || this == OPERATOR;
+    }
+
     /**
      * Whether the source is a settlement file or an operator. We drop their reports if the provider repeatedly cannot find the money.
      */

@@ -11,10 +11,12 @@ import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Blocked;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.db.Transactions;
@@ -31,12 +33,14 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.Waits;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,6 +51,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Attacks on the limits for acting alone: 50.00 EUR for each payment, and 120.00 EUR a day. Ann is the only reviewer. */
@@ -162,6 +167,44 @@ class ActingAloneTest {
     }
 
     @Test
+    void two_tabs_cannot_tell_each_other_by_a_balance_that_a_dispute_has_made_zero() {
+        var at = store.payments
+                .find(StoreFixture.SHOP, payment)
+                .orElseThrow()
+                .payment()
+                .providerRef();
+        for (Dispute.Status status : List.of(Dispute.Status.LOST, Dispute.Status.OPEN)) {
+            var dispute = new Dispute("dp-" + payment, List.of(at.providerPaymentId()), status, null, null);
+            store.transactions.write(sql -> Disputes.storeAndApplyReport(sql, at, dispute, true));
+        }
+        assertThat(desk.refundable(payment)).isZero();
+
+        assertThat(List.of(refund(payment, 2_000), refund(payment, 2_000))).containsOnly(WAITS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, alone", "0, waits"})
+    void a_transfer_counts_before_its_payment_is_read_and_is_confirmed_only_if_the_provider_shows_that_payment(
+            long capturedMinor, String expected) {
+        List<Long> balancesDuringRead = new ArrayList<>();
+        var reading = new Resolutions(
+                store.transactions,
+                any -> StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(false, true, Map.of(), true)),
+                query -> {
+                    balancesDuringRead.add(desk.refundable(payment));
+                    return new PaymentRead.Described(
+                            new Money(capturedMinor, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
+                },
+                StoreFixture.staff(Map.of("ann", Set.of(OperatorPermissions.Role.REVIEWER)), LIMITS),
+                NO_DAILY_LIMITS);
+
+        assertThat(outcome(reading.propose(transfer(payment, 4_000), DecisionMode.SINGLE)))
+                .isEqualTo(expected);
+
+        assertThat(balancesDuringRead).containsExactly(6_000L);
+    }
+
+    @Test
     void two_instances_at_once_share_the_days_sum() {
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);
@@ -255,6 +298,21 @@ class ActingAloneTest {
 
         var approvals = new Approver(store.transactions);
         assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("OWN_RESOLUTION");
+    }
+
+    @Test
+    void a_decision_that_was_announced_as_waiting_waits() {
+        assertThat(List.of(transfer(payment, 100), desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED)))
+                .map(proposal -> outcome(resolutions.propose(proposal, DecisionMode.SINGLE_WITH_APPROVAL)))
+                .containsOnly(WAITS);
+    }
+
+    @Test
+    void moving_even_a_small_payment_needs_a_second_person() {
+        Details toOutlet = Details.forMoveTo(new Caller("outlet"));
+
+        assertThat(decide(desk.proposal(store.payment(100, "EUR"), Resolution.MOVE_PAYMENT, toOutlet)))
+                .isEqualTo(WAITS);
     }
 
     @Test
@@ -354,7 +412,11 @@ class ActingAloneTest {
     }
 
     private String decide(Proposal proposal) {
-        return switch (resolutions.propose(proposal, DecisionMode.SINGLE)) {
+        return outcome(resolutions.propose(proposal, DecisionMode.SINGLE));
+    }
+
+    private static String outcome(ResolutionAnswer answer) {
+        return switch (answer) {
             case ResolutionAnswer.Applied applied -> ALONE;
             case ResolutionAnswer.AwaitingApproval waiting -> WAITS;
             case ResolutionAnswer other -> other.toString();

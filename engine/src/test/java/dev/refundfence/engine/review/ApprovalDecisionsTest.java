@@ -70,7 +70,7 @@ class ApprovalDecisionsTest {
             case "request" -> asked();
             case "outside refund" -> desk.outside(payment, 100, false);
             default ->
-                desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 100L, null, null, null, null)));
+                desk.waiting(desk.proposal(payment, RECORD_TRANSFER, new Details(null, 200L, null, null, null, null)));
         }
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");

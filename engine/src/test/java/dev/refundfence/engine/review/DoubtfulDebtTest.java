@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** While the customer may have the money, or may never have paid it, two operators must look before anybody pays in another way. */
+/** While the customer may have the money, or may never have paid it, operators must end the refund before anybody pays in another way. */
 @Tag("service")
 class DoubtfulDebtTest {
 
@@ -24,7 +24,7 @@ class DoubtfulDebtTest {
 
     @ParameterizedTest
     @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "CAPTURED_LESS, true", "INSUFFICIENT_BALANCE, false"})
-    void no_transfer_is_offered_and_one_operator_cannot_end_the_refund(ReviewReason reason, boolean isDoubtful) {
+    void no_transfer_is_offered_but_the_refund_can_be_ended(ReviewReason reason, boolean isDoubtful) {
         var refused = store.refused();
         store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
         store.rows.sendsWereBegun(refused.jobId(), "2 HOUR");
@@ -33,7 +33,7 @@ class DoubtfulDebtTest {
 
         assertThat(standing.offered().stream().anyMatch(choice -> choice.resolution() == PAID_ANOTHER_WAY))
                 .isEqualTo(!isDoubtful);
-        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, isDoubtful, null));
+        assertThat(standing.offered()).contains(new ReviewState.Choice(CONFIRM_NOTHING_MOVED, true, null));
     }
 
     @ParameterizedTest

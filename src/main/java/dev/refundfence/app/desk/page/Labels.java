@@ -13,6 +13,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import java.math.BigInteger;
@@ -77,6 +78,12 @@ public final class Labels {
             case "seller_balance_low", "seller_disconnected" -> "ask_seller";
             default -> "decide";
         };
+    }
+
+    /** Whether an approver would be warned of this decision about that outflow. An operator who decides alone is warned in the form. */
+    public static boolean isDoubtful(Resolution resolution, Outflow outflow) {
+        return ProposalView.contradictsProof(resolution, outflow)
+                || ProposalView.mayBeCountedTwice(resolution, outflow);
     }
 
     /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */

@@ -36,20 +36,26 @@ public record ProposalView(
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();
-        boolean isCallerReportContradicted = named.filter(outflow -> outflow.source() == ReportSource.CALLER
-                        && outflow.status().hasContradictingHint())
-                .isPresent();
         return new ProposalView(
                 proposal,
                 named.orElse(null),
-                !isCallerReportContradicted
-                        && named.map(outflow -> outflow.status().proven())
-                                .filter(proven -> resolution
-                                        == (proven == Status.FAILED
-                                                ? Resolution.CONFIRM_OUTFLOW
-                                                : Resolution.DISMISS_OUTFLOW))
-                                .isPresent(),
-                isCallerReportContradicted && resolution == Resolution.CONFIRM_OUTFLOW,
+                named.filter(outflow -> contradictsProof(resolution, outflow)).isPresent(),
+                named.filter(outflow -> mayBeCountedTwice(resolution, outflow)).isPresent(),
                 !Objects.equals(reviewState.proposal(), proposal.id()));
+    }
+
+    static boolean contradictsProof(Resolution resolution, Outflow outflow) {
+        Status proven = outflow.status().proven();
+        return proven != null
+                && !isContradictedCallerReport(outflow)
+                && resolution == (proven == Status.FAILED ? Resolution.CONFIRM_OUTFLOW : Resolution.DISMISS_OUTFLOW);
+    }
+
+    static boolean mayBeCountedTwice(Resolution resolution, Outflow outflow) {
+        return resolution == Resolution.CONFIRM_OUTFLOW && isContradictedCallerReport(outflow);
+    }
+
+    private static boolean isContradictedCallerReport(Outflow outflow) {
+        return outflow.source() == ReportSource.CALLER && outflow.status().hasContradictingHint();
     }
 }

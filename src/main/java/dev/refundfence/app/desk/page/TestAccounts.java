@@ -19,6 +19,7 @@ public final class TestAccounts {
                         .installedType()
                         .isTest(provider.getValue().settings()))
                 .map(Map.Entry::getKey)
+                .sorted()
                 .toList();
     }
 

@@ -107,8 +107,8 @@ class PaymentController {
         DecisionForm form = DecisionForm.of(fields);
         String currency = detailsOrThrow(payment).stored().payment().captured().currency();
         try {
-            ReviewService.Outcome outcome = service.applyOrPropose(
-                    payment, form.toResolutionBody(currency).requireKnownCaller(callers), user.name());
+            ReviewService.Outcome outcome = form.asAnnounced(service)
+                    .applyOrPropose(payment, form.toResolutionBody(currency).requireKnownCaller(callers), user.name());
             LOG.info("Resolution {} about payment {}/{}: {}", outcome.id(), caller, id, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));

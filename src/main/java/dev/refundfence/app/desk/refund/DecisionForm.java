@@ -33,6 +33,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
  * @param selectedId the id of the payout, open question, dispute or caller to which the resolution applies. It is read from the HTML field whose
  *     name is the chosen resolution
+ * @param needsApproval whether the page has said that the chosen resolution needs a second person
  */
 public record DecisionForm(
         String resolution,
@@ -43,7 +44,8 @@ public record DecisionForm(
         String lost,
         String currency,
         String providerRefundId,
-        String selectedId) {
+        String selectedId,
+        boolean needsApproval) {
 
     public static final DecisionForm EMPTY = of(Map.of());
     private static final String ID = "\\d{1,18}";
@@ -59,7 +61,8 @@ public record DecisionForm(
                 field.apply("lost"),
                 field.apply("currency").toUpperCase(Locale.ROOT),
                 field.apply("providerRefundId"),
-                field.apply(field.apply("resolution")));
+                field.apply(field.apply("resolution")),
+                fields.containsKey(field.apply("resolution") + "-needs-approval"));
     }
 
     /**
@@ -93,6 +96,11 @@ public record DecisionForm(
     /** Whether the operator has sent this form, which is shown again because it was refused. */
     public boolean wasSent() {
         return !version.isEmpty();
+    }
+
+    /** The service that keeps the page's word: a decision that was announced as waiting waits, even if the limits allow more by now. */
+    public ReviewService asAnnounced(ReviewService service) {
+        return needsApproval ? service.withApproval() : service;
     }
 
     /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
@@ -130,7 +138,8 @@ public record DecisionForm(
     public DecisionForm withChoiceClearedIfOutdated(ReviewState now) {
         return version.equals(now.version())
                 ? this
-                : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");
+                : new DecisionForm(
+                        "", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "", false);
     }
 
     public static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {

@@ -391,32 +391,42 @@ public record RefundViewModel(
      */
     public boolean contradictsReport() {
         ResolutionRow proposal = proposal();
-        Observation report = providerReport();
         if (proposal == null) {
             return false;
         }
-        boolean deniesPayment = List.of(
-                        Resolution.CONFIRM_NOTHING_MOVED,
-                        Resolution.PAID_ANOTHER_WAY,
-                        Resolution.SEND_AGAIN,
-                        Resolution.SEND_WITHOUT_REVERSAL)
-                .contains(LowerCaseEnum.parse(Resolution.class, proposal.resolution()));
+        return providerSpeaksAgainst(LowerCaseEnum.parse(Resolution.class, proposal.resolution()))
+                || (proposal.providerRefundId() != null && !booksWhatWasReported(proposal));
+    }
+
+    /** Whether the provider's last answer disagrees with this decision, whatever its details are. */
+    public boolean providerSpeaksAgainst(Resolution resolution) {
+        TotalsAroundSend totals = totalsUnderReview();
+        Observation report = providerReport();
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED ->
+                totals == null ? report == null : !totals.mayIncludeOurRefund() || totals.isUnsettled();
+            case CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY, SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
+                totals == null
+                        ? report != null && !List.of("failed", "declined").contains(report.outcome())
+                        : totals.mayIncludeOurRefund() || totals.isUnsettled();
+            default -> false;
+        };
+    }
+
+    private boolean booksWhatWasReported(ResolutionRow booking) {
+        TotalsAroundSend totals = totalsUnderReview();
+        if (totals != null) {
+            return hasAmount(booking, totals.sentMinor(), refund().currency());
+        }
+        Observation report = providerReport();
+        return report != null
+                && Objects.equals(booking.providerRefundId(), report.providerRefundId())
+                && hasAmount(booking, report.amountMinor(), report.currency());
+    }
+
+    private @Nullable TotalsAroundSend totalsUnderReview() {
         TotalsAroundSend totals = totalsAroundSend();
-        if (totals != null && totals.newest() != null && isInReview()) {
-            return proposal.providerRefundId() != null
-                    ? !totals.mayIncludeOurRefund()
-                            || totals.isUnsettled()
-                            || !hasAmount(proposal, totals.sentMinor(), refund().currency())
-                    : deniesPayment && (totals.mayIncludeOurRefund() || totals.isUnsettled());
-        }
-        if (proposal.providerRefundId() == null) {
-            return deniesPayment
-                    && report != null
-                    && !List.of("failed", "declined").contains(report.outcome());
-        }
-        return report == null
-                || !proposal.providerRefundId().equals(report.providerRefundId())
-                || !hasAmount(proposal, report.amountMinor(), report.currency());
+        return totals != null && totals.newest() != null && isInReview() ? totals : null;
     }
 
     private static boolean hasAmount(ResolutionRow proposal, @Nullable Long minor, @Nullable String currency) {

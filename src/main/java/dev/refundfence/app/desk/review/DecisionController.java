@@ -65,10 +65,11 @@ class DecisionController {
             throw RefundViewModels.notFound();
         }
         try {
-            ReviewService.Outcome outcome = service.applyOrPropose(
-                    new Subject.OfRefund(RefundViewModels.parseKey(caller, key)),
-                    form.toResolutionBody(refund.currency()),
-                    user.name());
+            ReviewService.Outcome outcome = form.asAnnounced(service)
+                    .applyOrPropose(
+                            new Subject.OfRefund(RefundViewModels.parseKey(caller, key)),
+                            form.toResolutionBody(refund.currency()),
+                            user.name());
             LOG.info("Resolution {} about {}/{}: {}", outcome.id(), caller, key, outcome.status());
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.refundLink(caller, key));

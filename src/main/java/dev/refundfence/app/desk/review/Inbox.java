@@ -3,10 +3,13 @@ package dev.refundfence.app.desk.review;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.BacklogCounts;
@@ -17,10 +20,12 @@ import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -33,13 +38,29 @@ class Inbox {
     private static final int MAX_FILES = 50;
     private static final String PROVIDERS_PATH = "/desk/providers";
 
+    /** The causes of a standstill that only a person can end. A pause and a webhook gap are entries even while no refund is due. */
+    private static final Set<StandstillCause> ENDED_BY_A_PERSON = Set.of(
+            StandstillCause.RESTORE_QUESTION_OPEN,
+            StandstillCause.DATABASE_NOT_ADOPTED,
+            StandstillCause.NOT_CONFIGURED);
+
     private final WorkList workList;
     private final Batches batches;
     private final BacklogCounts backlog;
     private final WebhookGaps webhookGaps;
     private final OpenDifferences differences;
+    private final StandstillMonitor standstills;
+    private final Set<String> providers;
 
-    Inbox(WorkList workList, Batches batches, BacklogCounts backlog, WebhookGaps webhookGaps) {
+    Inbox(
+            WorkList workList,
+            Batches batches,
+            BacklogCounts backlog,
+            WebhookGaps webhookGaps,
+            StandstillMonitor standstills,
+            RefundsProperties properties) {
+        this.standstills = standstills;
+        this.providers = properties.enabledProviders().keySet();
         this.workList = workList;
         this.batches = batches;
         this.backlog = backlog;
@@ -98,7 +119,11 @@ class Inbox {
             }
         });
         webhookGaps.listOpen().forEach(gap -> tasks.add(missingWebhooks(gap)));
-        differences.list(MAX_FILES).forEach(file -> tasks.add(openDifferences(file)));
+        standstills.byCause().keySet().stream()
+                .filter(ENDED_BY_A_PERSON::contains)
+                .forEach(cause -> tasks.add(standstill(cause)));
+        standstills.stuckBatches().forEach(batch -> tasks.add(stuckBatch(batch)));
+        newestFilesWithDifferences().forEach(file -> tasks.add(openDifferences(file)));
         if (alerts.orphans() > 0) {
             tasks.add(several(
                     BulkForms.UNMATCHED_REPORTS, alerts.orphans(), message("inbox.to_explain", alerts.orphans())));
@@ -108,6 +133,15 @@ class Inbox {
             tasks.add(several(BulkForms.UNDELIVERED_EVENTS, alerts.deadEvents(), message("inbox.to_deliver", count)));
         }
         return new Summary(workList.totals(), tasks, alerts.lowBalances());
+    }
+
+    /** One file for each provider, because a refund that Monday's file lacks is a difference of the following days' files too. */
+    private Collection<OpenDifferences.FileWithDifferences> newestFilesWithDifferences() {
+        Map<String, OpenDifferences.FileWithDifferences> byProvider = new TreeMap<>();
+        differences.list(MAX_FILES).stream()
+                .filter(file -> providers.contains(file.provider()))
+                .forEach(file -> byProvider.putIfAbsent(file.provider(), file));
+        return byProvider.values();
     }
 
     /**
@@ -189,6 +223,30 @@ class Inbox {
                 null);
     }
 
+    private static Task standstill(StandstillCause cause) {
+        return new Task(
+                "standstill " + cause.word(),
+                1,
+                "check",
+                message("standstill." + cause.word()),
+                message("inbox.standstill_hint"),
+                PROVIDERS_PATH,
+                null,
+                null);
+    }
+
+    private static Task stuckBatch(long id) {
+        return new Task(
+                "stuck batch " + id,
+                1,
+                "check",
+                message("standstill.batch_stuck", Long.toString(id)),
+                message("inbox.standstill_hint"),
+                "/desk/batch?id=" + id,
+                null,
+                null);
+    }
+
     private static Task missingWebhooks(WebhookGaps.Gap gap) {
         WebhookGaps.WaitingProposal proposal = gap.proposal();
         return new Task(
@@ -205,7 +263,7 @@ class Inbox {
     private static Task openDifferences(OpenDifferences.FileWithDifferences file) {
         String name = file.name().isBlank() ? message("reconciliation.file_number", file.id()) : file.name();
         return new Task(
-                "file " + file.id(),
+                "differences " + file.provider(),
                 file.open(),
                 "check",
                 message("inbox.differences", name, file.open()),

@@ -59,7 +59,8 @@ public final class MenuCount implements HandlerInterceptor, WebMvcConfigurer {
         if (!(request.getAttribute(CurrentUser.ATTRIBUTE) instanceof CurrentUser user && user.isLoggedIn())) {
             return;
         }
-        if (request.getMethod().equals("POST")) {
+        // A search is posted too, but changes nothing.
+        if (request.getMethod().equals("POST") && !request.getRequestURI().endsWith("/desk/find")) {
             forget();
         }
         String view = page == null ? null : page.getViewName();

@@ -111,6 +111,7 @@ class BatchPagesTest {
         try {
             monitor.check();
             assertThat(ann.open("/desk/batches").text()).contains("Batch " + id + " has made no progress");
+            assertThat(ann.open("/desk").select(".work a").text()).contains("Batch " + id + " has made no progress");
         } finally {
             check();
             monitor.check();

@@ -6,6 +6,7 @@ import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.desk.DeskClient.Page;
 import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.ReviewFixture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,28 @@ class RefundDialogTest {
                 .doesNotContain("takes effect at once");
         assertThat(ann.open("/desk/audit?action=resolve_alone").text())
                 .contains("ann Decided without a second person", payment);
+    }
+
+    @Test
+    void a_correction_that_was_announced_as_waiting_waits() {
+        Page saved = paymentPage(payment)
+                .decide("/desk/payment/decide", "record_transfer", "amount", "1", "record_transfer-needs-approval", "");
+
+        assertThat(saved.text()).contains("Nothing happens until a second person approves it");
+        assertThat(paymentPage(payment).select("[name=record_transfer-needs-approval]"))
+                .isEmpty();
+        assertThat(paymentPage(desk.store.payment(100, "JPY")).select("[name=record_transfer-needs-approval]"))
+                .hasSize(1);
+    }
+
+    @Test
+    void who_may_dismiss_money_alone_is_told_that_the_provider_has_confirmed_it() {
+        new ReviewFixture(desk.store).outside(payment, 50, true);
+
+        assertThat(paymentPage(payment)
+                        .select(".choice:has(#dismiss_outflow) .alarm")
+                        .text())
+                .contains("speak against this choice", "€0.50");
     }
 
     @ParameterizedTest

@@ -4,8 +4,6 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
-import dev.refundfence.engine.types.ReportSource;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  * caller, so the shop's request for the same 30.00 would not be recognised as a repeat.
  */
 public final class MoveRules {
-
-    private static final Set<ReportSource> ONLY_IN_OUR_RECORDS =
-            Set.of(ReportSource.HISTORY, ReportSource.CALLER, ReportSource.OPERATOR);
 
     private MoveRules() {}
 
@@ -38,7 +33,7 @@ public final class MoveRules {
 
     private static boolean tiesPaymentToCaller(Outflow outflow) {
         return outflow.paysRefundId() != null
-                || (outflow.lowersBalance() && ONLY_IN_OUR_RECORDS.contains(outflow.source()));
+                || (outflow.lowersBalance() && outflow.source().isOnlyInOurRecords());
     }
 
     static @Nullable Refused refusalIfRefundIsOpen(PaymentBooks books) {
