@@ -71,7 +71,8 @@ class DeskIT {
         assertThat(ann.page.locator("main img, main script").count()).isZero();
         assertThat(pageWith(ann, "desk-paid").text())
                 .containsPattern("Wait Decision waits for approval Order pay-desk-paid [^€]* yours");
-        assertThat(pageWith(bob, "desk-paid").text()).contains("Approve Decision waits for approval desk-paid");
+        assertThat(pageWith(bob, "desk-paid").text())
+                .contains("Approve Decision waits for approval Order pay-desk-paid");
         assertThat(bob.follow("desk-paid").text())
                 .contains("Book €15.00", "Stripe said €15.01", "does not agree with this decision");
         assertThat(bob.open("/desk/many?cause=proposed").text()).contains("Open it to approve it");
