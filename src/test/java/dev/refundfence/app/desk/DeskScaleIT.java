@@ -60,8 +60,9 @@ class DeskScaleIT {
     // entries twice, and today's 2,700 refunds.
     private static final long MOST_ROWS_READ = 100_000;
 
-    // A list that is empty with few refunds skips some statements. One for each row would add at least 40.
-    private static final long MOST_FURTHER_STATEMENTS = 5;
+    // The server's counter includes the background tasks' statements, and a list that is empty skips some. One for
+    // each row would add at least 40. InboxTest counts exactly, in the driver.
+    private static final long MOST_FURTHER_STATEMENTS = 30;
     private static final int TRIES = 5;
 
     private static final HttpClient CLIENT = HttpClient.newBuilder()
