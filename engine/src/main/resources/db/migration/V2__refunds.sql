@@ -186,3 +186,83 @@ DROP PROCEDURE IF EXISTS erase_refund_jobs;
 -- Every call about the payment names it. It cannot change once a refund was sent.
 ALTER TABLE payments ADD COLUMN seller VARCHAR(128) NULL;
 ALTER TABLE batch_verdicts ADD COLUMN seller VARCHAR(128) NULL;
+
+-- Each refund and decision that one operator has made without a second (AloneLimits). The audit log says who and when.
+CREATE TABLE acts_alone (
+    id                  BIGINT       NOT NULL AUTO_INCREMENT,
+    -- The payment as its provider knows it, so that registering it under another caller or id does not renew its limit.
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    -- Null for a decision about the payment.
+    operation_key       VARCHAR(128) NULL,
+    amount_minor        BIGINT       NOT NULL,
+    currency            CHAR(3)      NOT NULL,
+    CONSTRAINT pk_acts_alone PRIMARY KEY (id),
+    CONSTRAINT ck_acts_alone_amount CHECK (amount_minor > 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_acts_alone_payment ON acts_alone (provider_payment_id);
+
+-- The sum of one day's acts_alone. utc_day is the midnight at which the day begins.
+CREATE TABLE daily_totals_alone (
+    currency    CHAR(3)     NOT NULL,
+    utc_day     DATETIME(6) NOT NULL,
+    total_minor BIGINT      NOT NULL,
+    CONSTRAINT pk_daily_totals_alone PRIMARY KEY (currency, utc_day)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- How many differences the file's statement had open at its last count, for the inbox (OpenDifferences).
+ALTER TABLE settlement_files ADD COLUMN open_differences BIGINT NOT NULL DEFAULT 0;
+-- When they are next counted. Null before the comparison has ended, and once none is open or may yet open by the passing of time.
+ALTER TABLE settlement_files ADD COLUMN count_due_at DATETIME(6) NULL;
+CREATE INDEX ix_settlement_files_count_due ON settlement_files (count_due_at);
+
+/* [jooq ignore start] */
+UPDATE settlement_files SET count_due_at = UTC_TIMESTAMP(6) WHERE compared_at > UTC_TIMESTAMP(6) - INTERVAL 35 DAY;
+/* [jooq ignore stop] */
+
+-- One row: which of the inbox's entries the chat has been told of (AnnouncedEntries).
+CREATE TABLE announced_entries (
+    id          INT         NOT NULL,
+    -- A line for each entry, with a hash of its identity and its size.
+    entries     MEDIUMTEXT  NOT NULL,
+    -- How many notices were begun. Every update names it, so that of several instances only one sends the next.
+    notices     BIGINT      NOT NULL,
+    -- No further notice is begun before this time.
+    quiet_until DATETIME(6) NOT NULL,
+    CONSTRAINT pk_announced_entries PRIMARY KEY (id),
+    CONSTRAINT ck_announced_entries_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- One row for each entry of a refund's metadata, by which operators find the refund (MetadataIndex). The hash covers the entry's
+-- name and its value in lower case. created_at is the refund's. An erasure deletes the refund's rows.
+CREATE TABLE metadata_index (
+    job_id     BIGINT      NOT NULL,
+    entry_hash CHAR(32)    NOT NULL,
+    created_at DATETIME(6) NOT NULL,
+    CONSTRAINT pk_metadata_index PRIMARY KEY (job_id, entry_hash)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+/* [jooq ignore start] */
+INSERT INTO metadata_index (job_id, entry_hash, created_at)
+SELECT DISTINCT j.id, LEFT(SHA2(CONCAT(entry.name, '=',
+    LOWER(TRIM(JSON_UNQUOTE(JSON_EXTRACT(j.metadata, CONCAT('$.', JSON_QUOTE(entry.name))))))), 256), 32), j.created_at
+FROM refund_jobs j,
+    JSON_TABLE(JSON_KEYS(j.metadata), '$[*]' COLUMNS (name VARCHAR(500) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin PATH '$')) entry
+WHERE j.metadata IS NOT NULL;
+/* [jooq ignore stop] */
+
+CREATE INDEX ix_metadata_index_entry ON metadata_index (entry_hash, created_at, job_id);
+
+-- Another id by which somebody has named a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.
+CREATE TABLE payment_aliases (
+    alias               VARCHAR(255) NOT NULL,
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    CONSTRAINT pk_payment_aliases PRIMARY KEY (alias, provider, provider_account)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- The caller to which move_payment gives the payment; null for every other resolution.
+ALTER TABLE review_resolutions ADD COLUMN to_caller VARCHAR(64) NULL;

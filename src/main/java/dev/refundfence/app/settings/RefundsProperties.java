@@ -50,6 +50,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param sso single sign-on for operators
  * @param review the rules for reviews
  * @param approval which of callers' refunds an operator must approve before they are sent
+ * @param alone how much operators may refund and decide without a second person
  */
 @ConfigurationProperties("refunds")
 public record RefundsProperties(
@@ -88,7 +89,8 @@ public record RefundsProperties(
         @DefaultValue List<@Valid Operator> operators,
         @DefaultValue @Valid SsoProperties sso,
         @DefaultValue Review review,
-        @DefaultValue Approval approval) {
+        @DefaultValue Approval approval,
+        @DefaultValue Alone alone) {
 
     private static final String POSITIVE_RULE = "must be longer than zero, for example 30s";
     private static final String RETENTION_RULE = "must be 1d to 36500d";
@@ -245,9 +247,13 @@ public record RefundsProperties(
      *     all instances, which encrypts the sessions. Changing it logs everybody out.
      * @param idleTimeout How long a session at the desk lasts without use.
      * @param url The address at which operators open the desk, such as {@code https://refunds.example/desk}. Temporal's UI shows it beside each refund.
+     * @param chatWebhook A secret. The address of a chat's incoming webhook, which is told when something enters the inbox (see
+     *     docs/how-to/desk.md). It needs {@code refunds.desk.url} with its host. Give all instances the same value.
      * @param temporalUi The address of Temporal's UI. With it, the page of each refund that is no longer queued links to its workflow.
      * @param dashboards The address of a payment in the provider's dashboard, with {@code {payment}} for the provider's
      *     id of it. The default is that of the provider's type, if it has one.
+     * @param searchMetadata The fields of refunds' metadata whose values operators can search for, such as {@code email,ticket}. Spell
+     *     them as the callers do. A field that you add also finds the refunds that are stored already.
      */
     public record Desk(
             @DefaultValue("") String sessionKey,
@@ -259,12 +265,16 @@ public record RefundsProperties(
             @Pattern(regexp = "(https?://\\S+)?/desk", message = "must be like https://host/desk")
             String url,
 
+            @DefaultValue("") String chatWebhook,
+
             @DefaultValue("") @Pattern(regexp = "|https?://\\S+", message = "must be like https://host")
             String temporalUi,
 
             @DefaultValue
             Map<String, @Pattern(regexp = "https?://\\S+", message = "must be like https://host/{payment}") String>
-                    dashboards) {
+                    dashboards,
+
+            @DefaultValue List<String> searchMetadata) {
 
         @Override
         public String toString() {
@@ -328,14 +338,10 @@ public record RefundsProperties(
     /**
      * The rules for operators' decisions on refunds in manual review.
      *
-     * @param fourEyesAbove The largest amount, in minor units, up to which one operator may confirm alone that a refund was paid or not
-     *     paid, in the clear cases that docs/how-to/reviews.md lists. A currency that is not listed always needs a second operator.
      * @param allowPlainHttp Whether passwords are accepted from other machines without TLS. Set it only on a network
      *     that is already encrypted.
      */
-    public record Review(
-            @DefaultValue Map<String, Long> fourEyesAbove,
-            @DefaultValue("false") boolean allowPlainHttp) {}
+    public record Review(@DefaultValue("false") boolean allowPlainHttp) {}
 
     /**
      * Which of callers' refunds an operator must approve before they are sent.
@@ -348,6 +354,25 @@ public record RefundsProperties(
         /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
         public Approval {
             above = withUpperCaseCurrencies(above);
+        }
+    }
+
+    /**
+     * How much operators may refund and decide without a second person. A currency needs both limits.
+     *
+     * @param perPayment How many minor units of one payment reviewers may refund or decide without a second person, in all (see
+     *     docs/how-to/reviews.md). By default, and in a currency that is not listed, everything needs two people.
+     * @param perDay How many minor units all reviewers together may refund or decide without a second person in one day (UTC). Required
+     *     for each currency of {@code per-payment}.
+     */
+    public record Alone(
+            @DefaultValue Map<String, Long> perPayment,
+            @DefaultValue Map<String, Long> perDay) {
+
+        /** Converts currencies to upper case, because Spring lower-cases keys from environment variables. */
+        public Alone {
+            perPayment = withUpperCaseCurrencies(perPayment);
+            perDay = withUpperCaseCurrencies(perDay);
         }
     }
 

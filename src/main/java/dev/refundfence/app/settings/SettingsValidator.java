@@ -53,6 +53,14 @@ final class SettingsValidator {
                         || (settings.operators().isEmpty() && !settings.sso().isOn()),
                 "refunds.desk.session-key (REFUNDS_DESK_SESSION_KEY) must be a random secret of at least 32 characters,"
                         + " the same on all instances (openssl rand -hex 32)");
+        String chat = settings.desk().chatWebhook();
+        if (!chat.isBlank()) {
+            addErrorIfUnparsable(errors, "refunds.desk.chat-webhook", () -> Webhook.parseAddress(chat));
+            addErrorUnless(
+                    errors,
+                    settings.desk().url().startsWith("http"),
+                    "refunds.desk.url must be like https://host/desk, because the chat's notices link to it");
+        }
         errors.addAll(settings.sso().validate());
         addErrorUnless(
                 errors,
@@ -80,8 +88,13 @@ final class SettingsValidator {
                         () -> WebhookSecret.decode(hook.secret()));
             }
         });
-        checkAmounts(
-                errors, "refunds.review.four-eyes-above.", settings.review().fourEyesAbove());
+        RefundsProperties.Alone alone = settings.alone();
+        checkAmounts(errors, "refunds.alone.per-payment.", alone.perPayment());
+        checkAmounts(errors, "refunds.alone.per-day.", alone.perDay());
+        addErrorUnless(
+                errors,
+                alone.perPayment().keySet().equals(alone.perDay().keySet()),
+                "refunds.alone.per-payment and refunds.alone.per-day must name the same currencies, because acting alone needs both limits");
         checkAmounts(errors, "refunds.approval.above.", settings.approval().above());
         checkReferences(errors, settings);
         return List.copyOf(errors);

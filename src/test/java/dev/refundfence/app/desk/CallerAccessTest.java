@@ -44,20 +44,20 @@ class CallerAccessTest {
             GET /desk/find?q=debit-$payment
             GET /desk/find?caller=shop
             GET /desk/find.csv
+            POST /desk/find q=$payment
             GET /desk/refund?caller=shop&key=$review
             GET /desk/refund?caller=outlet&caller=shop&key=$review
             GET /desk/refund/news?caller=shop&key=$review&seen=2020-01-01T00:00:00Z
-            GET /desk/decide?caller=shop&key=$review
             POST /desk/decide caller=shop&key=$review&seen=2020-01-01T00:00:00Z&resolution=look_up_again&version=$version&evidence=e&reason=r
             POST /desk/approve id=$proposal&effect=$effect&back=/desk
             POST /desk/reject id=$proposal&rejection=r&back=/desk
             GET /desk/payment?caller=shop&id=$payment
             GET /desk/payment?caller%5B%5D=shop&id=$payment
             POST /desk/payment/decide caller=shop&id=$payment
-            GET /desk/new-refund?key=desk-0123456789abcdef&caller=shop
-            POST /desk/new-refund key=desk-$hex&payment=$payment&amount=1&reason=r&step=send
+            GET /desk/payment/refund?caller=shop&id=$payment&key=desk-$hex&amount=1
+            POST /desk/payment/refund caller=shop&id=$payment&key=desk-$hex&minor=1&currency=EUR&seen=1&alone=true&reason=r
             POST /desk/new-refund/provider provider=ledger&id=debit-$payment&caller=shop
-            GET /desk/approvals
+            GET /desk?cause=held_approval
             GET /desk/approval?caller=shop&key=$asked
             POST /desk/approvals/approve refund=outlet/x/$proposal/$effect
             POST /desk/approvals/reject refund=outlet/x/$proposal/$effect&reason=r
@@ -212,7 +212,7 @@ class CallerAccessTest {
     void forms_offer_only_the_operators_callers_and_pages() {
         new Scene().fill("$payment");
 
-        assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund?key=desk-0123456789abcdef"))
+        assertThat(List.of("/desk/batches/new", "/desk/find", "/desk/new-refund/provider"))
                 .allSatisfy(page -> assertThat(outsider.get(page).body()).doesNotContain(">shop<", "/desk/audit"));
         assertThat(insider.get("/desk/batches/new").body()).contains(">shop<");
     }
@@ -225,6 +225,11 @@ class CallerAccessTest {
     private static Reply send(Visitor visitor, String request) {
         String[] parts = (request + " ").split(" ", 3);
         String body = parts[2].strip();
+        if (parts[1].matches("/desk/find(\\?.*)?")) {
+            // A search leads on to its results, or to its only match.
+            Reply reply = parts[0].equals("GET") ? visitor.get(parts[1]) : visitor.post(parts[1], body);
+            return reply.location().isEmpty() ? reply : send(visitor, "GET " + reply.location());
+        }
         if (parts[0].equals("GET")) {
             return visitor.get(parts[1]);
         }

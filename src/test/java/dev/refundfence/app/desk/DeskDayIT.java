@@ -111,7 +111,6 @@ class DeskDayIT {
 
             assertThat(ann.open(scene.page("refund", "return-20391"))
                             .assertAccessible()
-                            .picture("refund-unknown")
                             .text())
                     .contains("€89.90 Outcome unknown", "We cannot confirm yet", "do not pay the customer")
                     .doesNotContain("not been paid", "was refunded");
@@ -127,9 +126,8 @@ class DeskDayIT {
     void a_refund_in_review_tells_the_customer_what_the_provider_has_paid() {
         assertThat(ann.open(scene.page("refund", "return-20418"))
                         .assertAccessible()
-                        .picture("refund-review")
                         .text())
-                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Ask the provider again")
+                .contains("Refunded, being checked", "it has refunded €249.01", "Next step: Check the refund")
                 .doesNotContainIgnoringCase("not confirmed");
     }
 
@@ -143,7 +141,7 @@ class DeskDayIT {
         scene.comesBack("return-20102");
         scene.wrongAmount("return-20431", new Money(6450, "GBP"), "Late delivery");
         decide(
-                bob.open(scene.page("decide", "return-20431"))
+                bob.open(scene.page("refund", "return-20431"))
                         .choose("It was paid")
                         .type("Provider’s refund id", "re_3Qx7")
                         .type("Amount paid", "64.50"),
@@ -181,13 +179,9 @@ class DeskDayIT {
                 .press("Pause Ledger");
         ann.open("/desk").assertAccessible().picture("inbox");
         ann.open("/desk/many?cause=refused_for_now").picture("many");
-        ann.open(scene.page("refund", "return-20431")).picture("approve");
-        ann.open(scene.page("decide", "return-20418")).choose("It was paid").picture("decide");
-        ann.open("/desk/providers").show(1280, ColorScheme.DARK);
-        ann.picture("providers")
-                .type("Reason to resume Ledger", "over")
-                .press("Resume Ledger")
-                .show(1280, ColorScheme.LIGHT);
+        ann.open(scene.page("refund", "return-20431")).assertAccessible();
+        ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
+        ann.open("/desk/providers").type("Reason to resume Ledger", "over").press("Resume Ledger");
     }
 
     @Test
@@ -230,20 +224,20 @@ class DeskDayIT {
                         .text())
                 .contains("1 done.");
         ann.open("/desk")
-                .follow("payment pay-return-20500")
+                .follow("Order pay-return-20500")
                 .assertAccessible()
                 .type("Why you reject it", "it was never made")
                 .press("Reject")
                 .choose("This money did not leave");
         ann.page.getByLabel("Money to dismiss").selectOption(new SelectOption().setIndex(1));
         decide(ann.assertAccessible(), "This money did not leave", "Save");
-        bob.open("/desk").follow("payment pay-return-20500").press("Approve: dismiss €1.00");
+        bob.open("/desk").follow("Order pay-return-20500").press("Approve: dismiss €1.00");
         ann.open(scene.page("refund", "return-20431"))
                 .type("Why you reject it", "Stripe names another refund")
                 .press("Reject");
         for (String key : List.of("return-20418", "return-20431")) {
             scene.rightAmount(key);
-            decide(bob.open(scene.page("decide", key)), "Ask the provider again", "Save");
+            decide(bob.open(scene.page("refund", key)), "Ask the provider again", "Save");
             scene.shop.awaitState(key, "succeeded");
         }
         assertThat(ann.open("/desk").text()).contains("Nothing waits for you");
@@ -253,13 +247,16 @@ class DeskDayIT {
 
     @Test
     @Order(5)
-    void a_refund_above_the_approval_limit_is_listed_and_leads_to_its_approval() {
+    void a_refund_above_the_approval_limit_is_counted_in_the_menu_until_it_is_approved() {
         scene.ask("return-30001", new Money(90_000, "CHF"), "Never arrived");
-
-        assertThat(bob.open("/desk").follow("return-30001").text())
+        assertThat(bob.open("/desk").page.locator("nav .count").innerText()).isEqualTo("1");
+        assertThat(bob.open(scene.page("refund", "return-30001")).text())
                 .contains("CHF 900.00 Waiting for approval", "A second person checks it");
-        assertThat(bob.page.getByText("Check and approve").getAttribute("href"))
-                .isEqualTo(scene.page("approval", "return-30001"));
+
+        bob.follow("Check and approve").press("Approve and send");
+
+        assertThat(bob.page.locator("nav .count").count()).isZero();
+        scene.shop.awaitState("return-30001", "succeeded");
     }
 
     @Test

@@ -98,6 +98,7 @@ public final class DeskFixture implements AutoCloseable {
                 "--server.port=0",
                 "--management.server.port=-1",
                 "--management.endpoint.health.validate-group-membership=false",
+                "--refunds.callers.kiosk.secrets=" + SECRET,
                 "--refunds.providers.ledger.account=default"));
         settings.addAll(List.of(more));
         List<String> names = List.of("ann", "bob", "vera");
@@ -138,19 +139,20 @@ public final class DeskFixture implements AutoCloseable {
                         new Standstills(transactions, StoreFixture::account, () -> null), new SimpleMeterRegistry()));
         beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
         beans.registerBean(
-                RequestPools.class, () -> new RequestPools(transactions, store.login(), Duration.ofSeconds(6)));
+                RequestPools.class,
+                () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
         beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
         beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
         beans.registerBean(FailoverMonitor.class, () -> store.watch());
         beans.registerBean(PlannedMove.class);
+        beans.registerBean(RefundSearch.class, () -> new RefundSearch(transactions, List.of("email")));
         List.of(
                         Reviews.class,
                         WorkList.class,
                         BatchReports.class,
                         AuditLog.class,
                         PaymentQueries.class,
-                        RefundSearch.class,
                         LowBalances.class,
                         OperatorActions.class,
                         BatchUploads.class,
@@ -199,7 +201,7 @@ public final class DeskFixture implements AutoCloseable {
         return store.rows.job(refund).getPaymentId();
     }
 
-    /** The address of the page {@code refund}, {@code decide} or {@code approval}. */
+    /** The address of the page {@code refund} or {@code approval}. */
     public String page(String name, long refund) {
         return "/desk/" + name + "?caller=shop&key="
                 + key(refund).operationKey().value();

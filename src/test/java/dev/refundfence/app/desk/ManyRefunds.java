@@ -6,12 +6,25 @@ import java.util.List;
 
 /**
  * Fills the tables with a year of refunds by set-based statements, with keys in the order of their indexes. Of 1,000
- * refunds, 10 failed, 2 wait in review, 1 for an approval, 1 came back and 1 is pending; 10 were decided by operators.
+ * refunds, 10 failed, 5 wait in review, 1 for an approval, 1 came back and 1 is pending; 10 were decided by operators.
  * The last 40 days have a settlement file each. The balances are not kept.
  */
 final class ManyRefunds {
 
     private static final int BATCH = 50_000;
+
+    private static final List<String> TABLES = List.of(
+            "refund_jobs",
+            "payments",
+            "outflows",
+            "refund_attempts",
+            "refund_transitions",
+            "provider_observations",
+            "review_resolutions",
+            "operator_actions",
+            "metadata_index",
+            "settlement_files",
+            "settlement_lines");
 
     private static final String JOBS = """
             INSERT INTO refund_jobs (id, caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
@@ -20,7 +33,7 @@ final class ManyRefunds {
                 moved_minor, ended_unpaid)
             WITH RECURSIVE few (i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM few WHERE i < 249),
                 numbers AS (SELECT @low + a.i * 250 + b.i AS n FROM few a, few b WHERE @low + a.i * 250 + b.i <= @high),
-                refunds AS (SELECT n, LPAD(n, 8, '0') AS name, n % 1000 AS kind,
+                refunds AS (SELECT n, LPAD(n, 8, '0') AS name, IF(n % 1000 BETWEEN 16 AND 18, 11, n % 1000) AS kind,
                     @now - INTERVAL (@count - n) * (31536000 DIV @count) SECOND AS at FROM numbers)
             SELECT n, IF(n % 10 = 0, 'kiosk', 'shop'), CONCAT('return-', name), REPEAT('0', 64), CONCAT('order-', name),
                 IF(n % 4 = 0, 'stripe', 'ledger'), 'default', CONCAT('k', LPAD(n, 31, '0')),
@@ -49,6 +62,8 @@ final class ManyRefunds {
             @jobs AND state IN ('succeeded', 'returned')""", """
             INSERT INTO refund_attempts (job_id, attempt, claim_id, kind, claimed_at, called_at, outcome, ended_at, ended_as, worker)
             SELECT id, 1, LPAD(id, 36, '0'), 'send', created_at, created_at, 'succeeded', created_at, 'completed', 'worker' @jobs""", """
+            INSERT INTO metadata_index (job_id, entry_hash, created_at)
+            SELECT id, LEFT(SHA2(CONCAT('email=c', id, '@example.com'), 256), 32), created_at @jobs AND id % 10 = 1""", """
             INSERT INTO refund_transitions (job_id, attempt, to_state, cause, actor, at)
             SELECT id, 0, 'ready', 'accepted', 'caller shop', created_at @jobs""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, job_id, attempt, provider_key,
@@ -75,10 +90,11 @@ final class ManyRefunds {
     // so that every day has one in a smaller run too.
     private static final List<String> FILES = List.of("""
             INSERT INTO settlement_files (id, provider, provider_account, sha256, format, name, refund_lines, period_from,
-                period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at)
+                period_until, uploaded_by, uploaded_at, progress_at, stored_at, compared_at, open_differences, count_due_at)
             WITH RECURSIVE days (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM days WHERE n < 40)
             SELECT n, 'ledger', 'default', LPAD(n, 64, '0'), 'plain', CONCAT(DATE(@now) - INTERVAL n DAY, '.csv'), 0,
-                DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now
+                DATE(@now) - INTERVAL n DAY, DATE(@now) - INTERVAL n - 1 DAY - INTERVAL 1 MICROSECOND, 'ann', @now, @now, @now, @now,
+                25, @now + INTERVAL 1 DAY
             FROM days""", """
             INSERT INTO settlement_lines (file_id, line, provider_refund_id, provider_payment_ids, entry, status, amount_minor,
                 currency, may_be_converted, at)
@@ -89,8 +105,13 @@ final class ManyRefunds {
 
     private ManyRefunds() {}
 
-    /** The refunds get the ids 1 to {@code count}, and the last was asked for now. */
-    static void fill(Statement sql, int count) throws SQLException {
+    /** Empties the tables first. The refunds get the ids 1 to {@code count}, and the last was asked for now. */
+    static void replaceAll(Statement sql, int count) throws SQLException {
+        sql.execute("SET foreign_key_checks = 0");
+        for (String table : TABLES) {
+            sql.execute("TRUNCATE TABLE " + table);
+        }
+        sql.execute("SET foreign_key_checks = 1");
         sql.execute("SET sql_log_bin = 0, @now = UTC_TIMESTAMP(), @count = " + count);
         for (int low = 1; low <= count; low += BATCH) {
             int high = Math.min(count, low + BATCH - 1);
@@ -103,7 +124,6 @@ final class ManyRefunds {
         for (String insert : FILES) {
             sql.execute(insert);
         }
-        sql.execute("ANALYZE TABLE refund_jobs, payments, outflows, refund_attempts, refund_transitions,"
-                + " provider_observations, review_resolutions, operator_actions, settlement_lines");
+        sql.execute("ANALYZE TABLE " + String.join(", ", TABLES));
     }
 }

@@ -53,7 +53,7 @@ class OperatorCommandsTest {
                 new Command(
                         "allowed alone",
                         "applied",
-                        by -> by.decision("ann", inReview(), NOTHING_MOVED).get()),
+                        by -> by.decision("ann", smallInReview(), NOTHING_MOVED).get()),
                 new Command(
                         "allowed for two",
                         "awaiting_approval",
@@ -121,6 +121,13 @@ class OperatorCommandsTest {
                 .isEqualTo("not_in_bulk");
     }
 
+    /** Within the limit for acting alone. */
+    private long smallInReview() {
+        var request = StoreFixture.request(store.payment(), 100);
+        store.acceptances.accept(request);
+        return store.toReview(store.claimed(store.rows.jobId(request.key()))).jobId();
+    }
+
     private long inReview() {
         return store.inReview().jobId();
     }
@@ -148,7 +155,7 @@ class OperatorCommandsTest {
                 "currency",
                 "EUR");
         call("ann", "/refunds", refund);
-        assertThat(desk.as("bob").open("/desk/approvals").text()).contains("€15.00", "Ledger · default");
+        assertThat(desk.as("bob").open("/desk?cause=held_approval").text()).contains("€15.00", "Ledger · default");
         return new WorkList(store.transactions)
                 .find(RefundViewModels.parseKey("shop", payment))
                 .id();
@@ -234,7 +241,7 @@ class OperatorCommandsTest {
 
         @Override
         public Supplier<String> decision(String operator, long refund, String resolution) {
-            Page form = desk.as(operator).open(desk.page("decide", refund));
+            Page form = desk.as(operator).open(desk.page("refund", refund));
             String[] forged = !form.offered().isEmpty()
                     ? new String[0]
                     : new String[] {

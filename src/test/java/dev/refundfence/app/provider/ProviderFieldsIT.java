@@ -36,7 +36,7 @@ class ProviderFieldsIT {
                 .hasToString("{\"refund_application_fee\":false}");
         DeskClient desk = RefusalScene.desk();
 
-        assertThat(desk.open("/desk/approvals").text()).contains("Keep our application fee");
+        assertThat(desk.open("/desk?cause=held_approval").text()).contains("Keep our application fee");
         DeskClient.Page page = desk.open("/desk/approval" + query);
         assertThat(page.text()).contains("Keep our application fee");
         page.send("/desk/login/language", "language", "zh-Hant-TW");
@@ -69,7 +69,7 @@ class ProviderFieldsIT {
         assertThat(desk.open("/desk/refund" + query).text())
                 .contains("Seller’s share cannot be taken back", "Take the transfer back from the seller")
                 .doesNotContainIgnoringCase("paid already");
-        assertThat(desk.open("/desk/decide" + query).offered()).contains("send_without_reversal");
+        assertThat(desk.open("/desk/refund" + query).offered()).contains("send_without_reversal");
         Purchase.approve(purchase.propose("r", "send_without_reversal", ""));
 
         assertThat(purchase.awaitDecision("r")).isEqualTo("succeeded");
@@ -95,7 +95,7 @@ class ProviderFieldsIT {
         assertThat(purchase.awaitDecision("r")).isEqualTo("failed");
 
         assertThat(RefusalScene.desk().open("/desk/refund" + query).text())
-                .contains("New refund cannot send those")
+                .contains("cannot send those")
                 .doesNotContain("Ask for a new refund");
     }
 }

@@ -139,13 +139,15 @@ public final class SharedStack {
                         .with("REFUNDS_APPROVAL_ABOVE_JPY", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_TWD", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_USD", "" + Money.MAX_MINOR)
-                        .with("REFUNDS_REVIEW_FOUREYESABOVE_CHF", "5000")
+                        .with("REFUNDS_ALONE_PERPAYMENT_CHF", "5000")
+                        .with("REFUNDS_ALONE_PERDAY_CHF", "100000")
                         .with("REFUNDS_CALLERS_LIMITED_LIMITS_EUR", "10000")
                         .with("REFUNDS_CALLERS_THIEF_LIMITS_TWD", "100")
                         .with("REFUNDS_CALLERS_MOVER_BEARERKEYHASHES_0", BEARER_KEY_SHA256)
                         // The default of 3 s is too short for a ledger on a busy machine.
                         .with("REFUNDS_PROVIDERS_LEDGER_READ_TIMEOUT", "7s")
                         .with("REFUNDS_SWEEP_EVERY", "1s")
+                        .with("REFUNDS_DESK_SEARCHMETADATA", "email,ticket")
                         // Recovers a refund that lost its run quickly.
                         .with("REFUNDS_ADMISSION_TIMEOUT", "5s")
                         .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + RECEIVER.address())

@@ -25,6 +25,7 @@ import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -45,20 +46,28 @@ public final class Holds {
         this.transactions = transactions;
     }
 
-    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither its own, nor its batch's. */
+    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: not its own, its batch's, or its requester's alone. */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row());
     }
 
     /** As {@link #lacksApproval(LockedRefund)}, for a refund that need not be locked. */
     public static boolean lacksApproval(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-        return row.getApprovalRequired()
-                && !approvalDigest(row, payment).equals(row.getApprovedDigest())
-                && !sql.fetchExists(
+        return lacksApproval(
+                row,
+                payment,
+                digest -> sql.fetchExists(
                         REVIEW_RESOLUTIONS,
                         REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
-                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(approvalDigest(row, payment)),
-                        PaymentTables.IS_APPROVED_SEND);
+                        REVIEW_RESOLUTIONS.REQUEST_HASH.eq(digest),
+                        PaymentTables.IS_APPROVED_SEND));
+    }
+
+    /** {@code isApproved}: whether the refund has an approved proposal to send it with that {@link #approvalDigest}. */
+    public static boolean lacksApproval(RefundJobsRecord row, PaymentsRecord payment, Predicate<String> isApproved) {
+        return row.getApprovalRequired()
+                && !approvalDigest(row, payment).equals(row.getApprovedDigest())
+                && !isApproved.test(approvalDigest(row, payment));
     }
 
     /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */

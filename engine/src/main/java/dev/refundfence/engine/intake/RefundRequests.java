@@ -19,6 +19,11 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         return new RefundRequests(intake.withoutWorkflowStart(), payments, registrations);
     }
 
+    /** See {@link RefundIntake#withoutActingAlone}. */
+    public RefundRequests withoutActingAlone() {
+        return new RefundRequests(intake.withoutActingAlone(), payments, registrations);
+    }
+
     /**
      * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries one. That
      * payment stays registered even if the refund is refused. If the payment is already stored under another payment id, the refund refers
@@ -65,7 +70,7 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         boolean needsBalance = request.all() || request.hasSeenOtherBalanceThan(stored.refundableMinor());
         boolean needsCapture = request.amount().minor() > stored.refundableMinor()
                 && registrations.showsCapturesAndRefunds(stored.payment());
-        if (!(needsBalance || needsCapture) || intake.exists(request.key())) {
+        if (!(needsBalance || needsCapture) || stored.payment().isMovedAway() || intake.exists(request.key())) {
             return null;
         }
         try {

@@ -12,10 +12,9 @@ import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
-import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.BookingRules;
 import dev.refundfence.engine.review.rules.DecisionFacts;
 import dev.refundfence.engine.review.rules.DecisionStep;
@@ -33,7 +32,6 @@ import dev.refundfence.engine.review.rules.ResolutionRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
@@ -44,17 +42,19 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Handles operators' decisions about refunds and payments, for the web pages, the API and the command line. One operator proposes a
- * decision, and most need a second to approve it. Both steps check the operator's role, that the facts are as the operator saw them, and
+ * decision, and a second approves it, unless it is within the limits for acting alone. Both steps check the operator's role, that the facts are as the operator saw them, and
  * {@link ResolutionRules}, under the payment's lock, because the approval may come days later. Every method is idempotent, also after a
  * {@link CommitUnknownException}. Thread-safe.
  */
@@ -90,24 +90,71 @@ public final class Resolutions {
     /** Whether the operator decides one refund, or many with one request. */
     public enum DecisionMode {
         SINGLE,
-        /** Every resolution but {@code look_up_again} then needs two operators, because many small refunds add up to a large sum. */
+        /** One decision, of which the operator was told that a second person would check it. It then waits, whatever the limits allow by now. */
+        SINGLE_WITH_APPROVAL,
+        /** Every resolution but {@code look_up_again} then needs two operators, because nobody looks at each refund by itself. */
         BULK
     }
 
     /** The facts and choices to show an operator. Takes no lock. Null if there is no such refund or payment. */
     public @Nullable ReviewState reviewState(Subject subject) {
-        return transactions
-                .read(sql -> Optional.ofNullable(readWithoutLock(sql, subject)).map(this::readReviewState))
-                .filter(state -> VisibleCallers.isVisible(subject.caller().value()))
-                .orElse(null);
+        return reviewStates(List.of(subject)).get(subject);
     }
 
-    private ReviewState readReviewState(SubjectRows rows) {
-        var reader = new DecisionFactsReader(rows);
-        DecisionFacts facts = reader.readWithoutLock();
+    /**
+     * As {@link #reviewState}, for a page of a list. The number of statements depends on the subjects' callers and providers, and not on
+     * the number of subjects. Leaves out those that do not exist.
+     */
+    public Map<Subject, ReviewState> reviewStates(Collection<? extends Subject> subjects) {
+        Map<Caller, List<Subject>> byCaller = subjects.stream()
+                .filter(subject -> VisibleCallers.isVisible(subject.caller().value()))
+                .collect(Collectors.groupingBy(Subject::caller));
+        return transactions.read(sql -> {
+            List<DecisionFactsReader.Displayed> found = byCaller.entrySet().stream()
+                    .flatMap(own ->
+                            DecisionFactsReader.readWithoutLock(
+                                    sql, own.getKey(), own.getValue(), this::suggestedDetails)
+                                    .stream())
+                    .toList();
+            Function<PaymentsRecord, AloneAllowance> allowances = permissions
+                    .alone()
+                    .allowances(
+                            sql,
+                            found.stream()
+                                    .map(DecisionFactsReader.Displayed::payment)
+                                    .toList());
+            return found.stream()
+                    .collect(Collectors.toMap(
+                            DecisionFactsReader.Displayed::subject,
+                            shown -> toReviewState(shown, allowances.apply(shown.payment()))));
+        });
+    }
+
+    private Proposal.Details suggestedDetails(DecisionFacts facts) {
         ResolutionRules rules = rulesIfProviderKnown(facts);
-        return facts.reviewState(
-                rules == null ? List.of() : rules.choices(reader.readDetails(facts, rules.suggestedDetails())));
+        return rules == null ? Proposal.Details.NONE : rules.suggestedDetails();
+    }
+
+    private ReviewState toReviewState(DecisionFactsReader.Displayed shown, AloneAllowance allowance) {
+        ResolutionRules rules = rulesIfProviderKnown(shown.facts());
+        return shown.facts().reviewState(rules == null ? List.of() : rules.choices(shown.suggested(), allowance));
+    }
+
+    /**
+     * The most that one operator may now refund of this payment, or decide about it, without a second; in its minor units. Takes no lock.
+     * Zero if there is no such payment.
+     */
+    public long aloneUpToMinor(Subject.OfPayment payment) {
+        return transactions.read(sql -> {
+            PaymentsRecord row = PaymentTables.find(sql, payment.caller().value(), payment.paymentId());
+            return row == null
+                    ? 0
+                    : permissions
+                            .alone()
+                            .allowances(sql, List.of(row))
+                            .apply(row)
+                            .leftMinor(PaymentTables.readBooks(sql, row), null);
+        });
     }
 
     /** Applies the proposal if one operator may decide it. Otherwise stores it for approval, replacing any waiting proposal. */
@@ -144,7 +191,53 @@ public final class Resolutions {
         if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
             transactions.witnesses().publishTransferCount();
         }
-        return answer;
+        return answer instanceof AwaitingApproval waiting
+                        && mode == DecisionMode.SINGLE
+                        && isTransferWithinAloneLimits(proposal)
+                ? confirmTransferAlone(waiting)
+                : answer;
+    }
+
+    private boolean isTransferWithinAloneLimits(Proposal proposal) {
+        return proposal.resolution() == Resolution.RECORD_TRANSFER
+                && proposal.subject() instanceof Subject.OfPayment payment
+                && Objects.requireNonNull(proposal.details().movedMinor()) <= aloneUpToMinor(payment);
+    }
+
+    /**
+     * A recorded transfer must lower the balance at once, and is confirmed only after the provider has shown its payment. So one operator
+     * takes the same two steps as two do. If a check of the second step fails, the proposal waits for an approver.
+     */
+    private ResolutionAnswer confirmTransferAlone(AwaitingApproval waiting) {
+        return withLockedProposal(waiting.id(), (sql, gap) -> waiting, (locked, stored) -> {
+            if (!stored.isAwaitingApproval()) {
+                return TransactionResult.commit(answerForRepeatedRequest(stored.row()));
+            }
+            DecisionFacts facts = locked.facts();
+            if (!facts.isStillApprovable(stored.snapshot())) {
+                return rollBackWith(waiting);
+            }
+            LoadedDetails details = locked.reader().readDetails(facts, stored.details());
+            DecisionStep obstacle = refusalOrReadFirst(locked, stored.resolution(), details, DecisionMode.SINGLE, true);
+            if (obstacle != null) {
+                return rollBackWith(obstacle instanceof ReadFirst ? obstacle : waiting);
+            }
+            if (!tryToCountAlone(locked, stored.resolution(), details)) {
+                return rollBackWith(waiting);
+            }
+            ReviewResolutionsRecord row = stored.row();
+            stored.writeAuditLog(locked.rows(), facts, Kind.RESOLVE_ALONE, row.getProposedBy(), row.getReason());
+            ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
+            return TransactionResult.commit(new ResolutionEffects(locked.rows(), rules, null, stored).apply(null));
+        });
+    }
+
+    private boolean tryToCountAlone(LockedSubject locked, Resolution resolution, LoadedDetails details) {
+        long minorAtRisk =
+                Objects.requireNonNull(rulesIfProviderKnown(locked.facts())).minorAtRisk(resolution, details);
+        return permissions
+                .alone()
+                .tryToCount(locked.rows().lockPayment(), locked.facts().operationKey(), minorAtRisk);
     }
 
     private ResolutionAnswer storeOrApply(
@@ -152,8 +245,11 @@ public final class Resolutions {
         DecisionFacts facts = locked.facts();
         ResolutionRules rules = Objects.requireNonNull(rulesIfProviderKnown(facts));
         Resolution resolution = proposal.resolution();
-        boolean needsTwo = rules.needsSecondOperator(resolution, details)
-                || (mode == DecisionMode.BULK && resolution != Resolution.LOOK_UP_AGAIN);
+        boolean isLookUp = resolution == Resolution.LOOK_UP_AGAIN;
+        boolean isAlone = !isLookUp
+                && mode == DecisionMode.SINGLE
+                && resolution != Resolution.RECORD_TRANSFER
+                && tryToCountAlone(locked, resolution, details);
         locked.rows()
                 .sql()
                 .update(REVIEW_RESOLUTIONS)
@@ -165,11 +261,11 @@ public final class Resolutions {
         stored.writeAuditLog(
                 locked.rows(),
                 facts,
-                needsTwo ? Kind.PROPOSE_RESOLUTION : Kind.RESOLVE,
+                isLookUp ? Kind.RESOLVE : isAlone ? Kind.RESOLVE_ALONE : Kind.PROPOSE_RESOLUTION,
                 proposal.proposedBy(),
                 proposal.justification().reason());
         var effects = new ResolutionEffects(locked.rows(), rules, locked.refund(), stored);
-        if (!needsTwo) {
+        if (isLookUp || isAlone) {
             return effects.apply(null);
         }
         effects.reserveProposedTransfer();
@@ -329,6 +425,8 @@ public final class Resolutions {
         }
         if (mode == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
+                        || (resolution == Resolution.BOTH_OWED
+                                && facts.reviewState(List.of()).soleSuspect() == null)
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK,
@@ -355,7 +453,7 @@ public final class Resolutions {
 
     private @Nullable ResolutionRules rulesIfProviderKnown(DecisionFacts facts) {
         ProviderContract contract = contracts.apply(facts.payment().provider());
-        return contract == null ? null : new ResolutionRules(facts, contract, permissions.fourEyesLimits());
+        return contract == null ? null : new ResolutionRules(facts, contract);
     }
 
     /** One try at a decision. {@code read} is null at first; after a {@link ReadFirst}, it is the payment as the provider shows it. */
@@ -413,15 +511,5 @@ public final class Resolutions {
         return refund == null
                 ? null
                 : LockedSubject.load(refund, new SubjectRows(sql, refund.payment.row(), refund.history()), read);
-    }
-
-    private static @Nullable SubjectRows readWithoutLock(DSLContext sql, Subject subject) {
-        if (subject instanceof Subject.OfPayment(Caller caller, String paymentId)) {
-            PaymentsRecord payment = PaymentTables.find(sql, caller.value(), paymentId);
-            return payment == null ? null : new SubjectRows(sql, payment, null);
-        }
-        RefundJobsRecord row = Jobs.find(sql, ((Subject.OfRefund) subject).key());
-        PaymentsRecord payment = row == null ? null : PaymentTables.find(sql, row.getCaller(), row.getPaymentId());
-        return row == null || payment == null ? null : new SubjectRows(sql, payment, RefundHistory.read(sql, row));
     }
 }

@@ -80,15 +80,10 @@ public final class Labels {
         };
     }
 
-    /** The resolution that the decision form marks as the usual one for this cause; null if there is none. */
-    public static @Nullable Resolution usualResolution(String cause) {
-        return switch (cause) {
-            case "amount_mismatch", "pending_too_long" -> Resolution.LOOK_UP_AGAIN;
-            case "provider_unreachable", "internal_error", "refused_for_now", "seller_disconnected" ->
-                Resolution.SEND_AGAIN;
-            case "reversal_refused" -> Resolution.SEND_WITHOUT_REVERSAL;
-            default -> null;
-        };
+    /** Whether an approver would be warned of this decision about that outflow. An operator who decides alone is warned in the form. */
+    public static boolean isDoubtful(Resolution resolution, Outflow outflow) {
+        return ProposalView.contradictsProof(resolution, outflow)
+                || ProposalView.mayBeCountedTwice(resolution, outflow);
     }
 
     /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */

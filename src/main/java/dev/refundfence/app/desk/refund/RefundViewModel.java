@@ -172,6 +172,44 @@ public record RefundViewModel(
         return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
     }
 
+    /** Whether the cause's own explanation says what {@link #paidOtherwiseWarning} would. */
+    public boolean causeExplainsWarning() {
+        String cause = Objects.requireNonNullElse(cause(), "");
+        return proposal() == null
+                && cause.matches(
+                        standing.disputed() ? "payment_disputed|held_disputed" : "refunded_outside|exceeds_refundable");
+    }
+
+    /**
+     * The one payout that the provider itself has confirmed for this refund, as paid or pending; null if there is none, or if more money
+     * counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
+     * Also null during a review that rests on {@link #totalsAroundSend}, because a total proves no single payout.
+     */
+    public @Nullable Outflow provenPayout() {
+        return unreversedOutflows(OutflowKind.REFUND).count() != 1 || (isInReview() && totalsAroundSend() != null)
+                ? null
+                : uncontradictedConfirmedPayouts()
+                        .filter(own -> own.status().proven() != null)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    /** Whether the review asks what other money was for, although none is confirmed, so that neither answer is possible yet. */
+    boolean awaitsConfirmationOfOtherMoney() {
+        return isInReviewFor(ReviewReason.REFUNDED_OUTSIDE)
+                && standing.laterRefunds().isEmpty()
+                && standing.suspects().stream()
+                        .map(OutflowEntry::outflow)
+                        .allMatch(other -> other.lowersBalance() && !other.isConfirmed());
+    }
+
+    /** Whether the next step is taken on the payment's page. */
+    public boolean continuesOnPaymentPage() {
+        return waitsForCase()
+                || awaitsConfirmationOfOtherMoney()
+                || isInReviewFor(ReviewReason.TOTAL_DIFFERS, ReviewReason.TRANSFER_UNAPPROVED);
+    }
+
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
         ResolutionRow proposal = proposal();
         return proposal != null
@@ -201,7 +239,7 @@ public record RefundViewModel(
     }
 
     /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
-    public boolean waitsForCase() {
+    private boolean waitsForCase() {
         return standing.cases().stream().anyMatch(stored -> !stored.accepted() && isReasonForInboxEntry(stored));
     }
 
@@ -353,32 +391,42 @@ public record RefundViewModel(
      */
     public boolean contradictsReport() {
         ResolutionRow proposal = proposal();
-        Observation report = providerReport();
         if (proposal == null) {
             return false;
         }
-        boolean deniesPayment = List.of(
-                        Resolution.CONFIRM_NOTHING_MOVED,
-                        Resolution.PAID_ANOTHER_WAY,
-                        Resolution.SEND_AGAIN,
-                        Resolution.SEND_WITHOUT_REVERSAL)
-                .contains(LowerCaseEnum.parse(Resolution.class, proposal.resolution()));
+        return providerSpeaksAgainst(LowerCaseEnum.parse(Resolution.class, proposal.resolution()))
+                || (proposal.providerRefundId() != null && !booksWhatWasReported(proposal));
+    }
+
+    /** Whether the provider's last answer disagrees with this decision, whatever its details are. */
+    public boolean providerSpeaksAgainst(Resolution resolution) {
+        TotalsAroundSend totals = totalsUnderReview();
+        Observation report = providerReport();
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED ->
+                totals == null ? report == null : !totals.mayIncludeOurRefund() || totals.isUnsettled();
+            case CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY, SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
+                totals == null
+                        ? report != null && !List.of("failed", "declined").contains(report.outcome())
+                        : totals.mayIncludeOurRefund() || totals.isUnsettled();
+            default -> false;
+        };
+    }
+
+    private boolean booksWhatWasReported(ResolutionRow booking) {
+        TotalsAroundSend totals = totalsUnderReview();
+        if (totals != null) {
+            return hasAmount(booking, totals.sentMinor(), refund().currency());
+        }
+        Observation report = providerReport();
+        return report != null
+                && Objects.equals(booking.providerRefundId(), report.providerRefundId())
+                && hasAmount(booking, report.amountMinor(), report.currency());
+    }
+
+    private @Nullable TotalsAroundSend totalsUnderReview() {
         TotalsAroundSend totals = totalsAroundSend();
-        if (totals != null && totals.newest() != null && isInReview()) {
-            return proposal.providerRefundId() != null
-                    ? !totals.mayIncludeOurRefund()
-                            || totals.isUnsettled()
-                            || !hasAmount(proposal, totals.sentMinor(), refund().currency())
-                    : deniesPayment && (totals.mayIncludeOurRefund() || totals.isUnsettled());
-        }
-        if (proposal.providerRefundId() == null) {
-            return deniesPayment
-                    && report != null
-                    && !List.of("failed", "declined").contains(report.outcome());
-        }
-        return report == null
-                || !proposal.providerRefundId().equals(report.providerRefundId())
-                || !hasAmount(proposal, report.amountMinor(), report.currency());
+        return totals != null && totals.newest() != null && isInReview() ? totals : null;
     }
 
     private static boolean hasAmount(ResolutionRow proposal, @Nullable Long minor, @Nullable String currency) {

@@ -4,13 +4,12 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
-import dev.refundfence.app.desk.refund.RefundViewModels;
+import dev.refundfence.app.desk.refund.RefundChoices;
+import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
-import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -63,19 +62,12 @@ public final class BulkForms {
             ReviewReason.PENDING_TOO_LONG.word());
 
     private final WorkList workList;
-    private final RefundViewModels views;
+    private final ReviewService service;
     private final Reviews reviews;
     private final UndeliveredEvents events;
-    private final BatchReports batches;
 
-    BulkForms(
-            WorkList workList,
-            RefundViewModels views,
-            Reviews reviews,
-            UndeliveredEvents events,
-            BatchReports batches) {
-        this.batches = batches;
-        this.views = views;
+    BulkForms(WorkList workList, ReviewService service, Reviews reviews, UndeliveredEvents events) {
+        this.service = service;
         this.workList = workList;
         this.reviews = reviews;
         this.events = events;
@@ -133,6 +125,7 @@ public final class BulkForms {
      * @param value the checkbox's value: the entry's id, plus any version or effect that was shown; empty if the user cannot decide it
      * @param link the address of the entry's page; empty if it has none
      * @param warning what to check before deciding, or empty; a row with a warning is not ticked in advance
+     * @param otherMoney the other money that the decision is about, or empty; such a row is ticked only when the user selects it or all
      */
     public record Row(
             String value,
@@ -141,16 +134,25 @@ public final class BulkForms {
             String detail,
             @Nullable Money amount,
             Instant since,
-            String warning) {
+            String warning,
+            String otherMoney) {
 
         public Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
-            this(value, name, link, detail, amount, since, "");
+            this(value, name, link, detail, amount, since, "", "");
+        }
+
+        /** This row, naming the only other money of its payment. That takes the place of the general warning about such money. */
+        Row askingAbout(@Nullable ReviewState state, CurrentUser user) {
+            OutflowEntry other = state == null ? null : state.soleSuspect();
+            return other == null
+                    ? this
+                    : new Row(value, name, link, detail, amount, since, "", Labels.outflow(other.outflow(), user));
         }
 
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int estimatedHtmlBytes() {
             return 600
-                    + HtmlUtils.htmlEscape(value + name + name + link + detail, "UTF-8")
+                    + HtmlUtils.htmlEscape(value + name + name + link + detail + otherMoney, "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
         }
@@ -212,11 +214,7 @@ public final class BulkForms {
         if (!canBeDecidedInBulk(cause)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "these cannot be decided together");
         }
-        Map<Subject, ReviewState> reviewStates = new HashMap<>();
-        inboxEntries(cause, batch)
-                .forEach(item -> reviewStates.put(
-                        item.subject(),
-                        views.reviewState(RefundViewModels.parseKey(item.caller(), Labels.itemName(item)))));
+        Map<Subject, ReviewState> reviewStates = service.reviewStates(inboxEntries(cause, batch));
         // The inbox entries are read a second time, after the refunds' versions. If a refund changes in between, its
         // row carries the older version and the decision is refused, so nobody decides on facts that the page did not
         // show.
@@ -228,23 +226,35 @@ public final class BulkForms {
         for (OpenReview item : items) {
             ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
             reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
-            rows.add(row(
+            Row row = row(
                     item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
                     item,
                     item.caller() + " · " + Labels.provider(item.provider()),
                     reviewState.disputed() ? message("many.disputed") : otherRefundsWarning(reviewState),
-                    user));
+                    user);
+            rows.add(asksAboutOtherMoney(cause) ? row.askingAbout(reviewState, user) : row);
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
+                .filter(offer -> offer != Resolution.BOTH_OWED || asksAboutOtherMoney(cause))
                 .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
-        return new BulkForm("decide", rows, choices);
+        return new BulkForm("decide", rows, RefundChoices.answersFirst(choices, answersTo(cause)));
+    }
+
+    private static boolean asksAboutOtherMoney(String cause) {
+        return cause.equals(ReviewReason.REFUNDED_OUTSIDE.word());
+    }
+
+    /** The decisions that answer this cause's question; empty unless the cause is a reason for review. */
+    static List<Resolution> answersTo(String cause) {
+        return canBeDecidedInBulk(cause) ? RefundChoices.answersTo(ReviewReason.of(cause)) : List.of();
     }
 
     private List<Row> awaitingApprovalRows(CurrentUser user) {
         Map<Long, OpenReview> items = new HashMap<>();
         inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
+        Map<Subject, ReviewState> reviewStates = service.reviewStates(List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             boolean needsOwnPage = !LowerCaseEnum.parse(Resolution.class, proposal.resolution())
@@ -266,20 +276,28 @@ public final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            rows.add(row(
-                    value, item, detail, needsOwnPage ? message("many.open_to_approve") : approverWarning(item), user));
+            Row row = row(
+                    value,
+                    item,
+                    detail,
+                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, reviewStates),
+                    user);
+            boolean saysBothAreOwed =
+                    asksAboutOtherMoney(item.reason()) && proposal.resolution().equals(Resolution.BOTH_OWED.word());
+            rows.add(saysBothAreOwed ? row.askingAbout(reviewStates.get(item.subject()), user) : row);
         }
         return rows;
     }
 
-    private String approverWarning(OpenReview item) {
+    private static String approverWarning(OpenReview item, Map<Subject, ReviewState> reviewStates) {
         if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
             return message("many.provider_shows");
         }
         // An entry about a whole payment concerns money that has already left it, so it always gets the warning about
         // other refunds.
-        return item.subject() instanceof Subject.OfRefund(RefundKey key)
-                ? otherRefundsWarning(views.reviewState(key))
+        ReviewState state = reviewStates.get(item.subject());
+        return item.subject() instanceof Subject.OfRefund && state != null
+                ? otherRefundsWarning(state)
                 : message("many.other_refunds");
     }
 
@@ -305,18 +323,8 @@ public final class BulkForms {
         return workList.page(cause, WorkList.SortOrder.AGE, 0, MAX_ROWS);
     }
 
-    // The filter drops those of a batch's refunds for which a decision already awaits a second operator's approval.
-    // They are still in review, but the inbox lists them under the cause "proposed".
     private List<OpenReview> inboxEntries(String cause, @Nullable Long batch) {
-        return batch == null
-                ? inboxEntries(cause)
-                : batches
-                        .openRefundsByCause(batch, WaitsFor.Review.PREFIX + cause, WaitingRefunds.MAX_PER_GROUP)
-                        .stream()
-                        .flatMap(key -> Stream.ofNullable(workList.find(key)))
-                        .filter(item -> item.cause().equals(cause))
-                        .limit(MAX_ROWS)
-                        .toList();
+        return batch == null ? inboxEntries(cause) : workList.reviewsOfBatch(batch, cause, MAX_ROWS);
     }
 
     private static Row row(String value, OpenReview item, String detail, String warning, CurrentUser user) {
@@ -327,6 +335,7 @@ public final class BulkForms {
                 detail,
                 new Money(item.amountMinor(), item.currency()),
                 item.since(),
-                warning);
+                warning,
+                "");
     }
 }

@@ -25,7 +25,7 @@ class DeskLookUpIT {
 
     private static final String CALLER = "antiques";
     private static final String ID = "Provider’s id of the payment";
-    private static final String ORDER = "The caller’s order number (optional)";
+    private static final String ORDER = "The shop’s order number (optional)";
 
     private static DeskScene scene;
     private static DeskBrowser ann;
@@ -59,7 +59,7 @@ class DeskLookUpIT {
                 .isEmpty();
         assertThat(submit(CALLER, "lamp-1"))
                 .contains(
-                        "now registered for the caller antiques",
+                        "now registered for the shop antiques",
                         "Payment lamp-1",
                         "by others €30.00 Left €10.00",
                         "made no later than");
@@ -68,16 +68,13 @@ class DeskLookUpIT {
         assertThat(ann.press("Update from Stripe").assertAccessible().text())
                 .contains("Captured €100.00", "Left €70.00");
         assertThat(lookUp(charge, "gallery", "vase-1"))
-                .contains("already registered, for the caller antiques", "Payment lamp-1");
+                .contains("already registered, for the shop antiques", "Payment lamp-1");
 
-        ann.follow("Refund this payment")
-                .type("Amount", "20")
-                .type("Reason", "ticket 7")
-                .press("Preview");
-        String key = ann.press("Ask for this refund").page.url().replaceAll(".*key=", "");
+        ann.type("Amount to refund, in EUR", "20").press("Refund this payment").type("Reason", "ticket 7");
+        String key = ann.press("Ask for approval").page.url().replaceAll(".*key=", "");
         try (DeskBrowser bob = scene.bob()) {
             assertThat(bob.open(scene.page("approval", key)).text())
-                    .contains("€30.00 of this payment was given back in another way", "Caller antiques");
+                    .contains("€30.00 of this payment was given back in another way", "Shop antiques");
             bob.press("Approve and send €20.00");
         }
         scene.shop.awaitState(key, "succeeded");
@@ -103,9 +100,9 @@ class DeskLookUpIT {
                 .set("caller", "nobody");
         assertThat(post(form.set(
                         "_csrf", ann.page.locator("[name=_csrf]").first().inputValue())))
-                .contains("Choose a provider and a caller");
+                .contains("Choose a provider and a shop");
 
-        ann.open("/desk/new-refund?payment=pi_lookuplost").follow("Look for a payment at the provider");
+        ann.open("/desk/new-refund/provider").type(ID, "pi_lookuplost");
         assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
     }
 
@@ -142,7 +139,7 @@ class DeskLookUpIT {
         assertThat(ann.follow("lamp-4").text())
                 .contains("Given back €0.00", "by others €45.00 Left €55.00", "cannot be updated from Adyen")
                 .doesNotContain("Update from", "local:");
-        assertThat(ann.open("/desk/find?q=lamp-4").text())
+        assertThat(ann.open("/desk/find?q=lamp-4&caller=antiques").text())
                 .contains("Given back in EUR €0.00", "Refunded earlier by another system €40.00");
         assertThat(ann.open("/desk/find?caller=antiques&when=given_back").text())
                 .doesNotContain("old-1", "old-2");
@@ -155,7 +152,7 @@ class DeskLookUpIT {
 
     private static String submit(String shop, String order) {
         return ann.select("Provider", "Stripe")
-                .select("Caller", shop)
+                .select("Shop", shop)
                 .type(ORDER, order)
                 .press("Find and register")
                 .text();

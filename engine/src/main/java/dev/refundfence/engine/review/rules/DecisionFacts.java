@@ -97,6 +97,11 @@ public record DecisionFacts(
         return books.refund(reviewed().id());
     }
 
+    /** The refund's key; null if the decision is about the payment. */
+    public @Nullable String operationKey() {
+        return job == null ? null : refund().operationKey();
+    }
+
     public SameDebt sameDebt() {
         return new SameDebt(books, refund(), history().facts().trust().loss());
     }
@@ -136,6 +141,9 @@ public record DecisionFacts(
     public @Nullable Money amountAtStake(Proposal.Details details) {
         if (job != null) {
             return details.movedOrRequested(job.amount());
+        }
+        if (details.toCaller() != null) {
+            return payment.captured();
         }
         Outflow outflow = outflow(details.outflow());
         if (outflow != null) {

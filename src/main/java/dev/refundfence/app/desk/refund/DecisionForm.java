@@ -1,4 +1,4 @@
-package dev.refundfence.app.desk.review;
+package dev.refundfence.app.desk.refund;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
@@ -7,11 +7,10 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
-import dev.refundfence.app.desk.refund.RefundViewModel;
-import dev.refundfence.app.desk.refund.TotalsAroundSend;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
@@ -32,8 +31,9 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
  * @param version the {@link ReviewState#version} of the facts that the page showed
  * @param amount in major units
  * @param lost the amount that a dispute took, in major units; empty if the dispute was won
- * @param selectedId the id of the payout, open question or dispute to which the resolution applies. It is read from the HTML field whose
+ * @param selectedId the id of the payout, open question, dispute or caller to which the resolution applies. It is read from the HTML field whose
  *     name is the chosen resolution
+ * @param needsApproval whether the page has said that the chosen resolution needs a second person
  */
 public record DecisionForm(
         String resolution,
@@ -44,7 +44,8 @@ public record DecisionForm(
         String lost,
         String currency,
         String providerRefundId,
-        String selectedId) {
+        String selectedId,
+        boolean needsApproval) {
 
     public static final DecisionForm EMPTY = of(Map.of());
     private static final String ID = "\\d{1,18}";
@@ -60,26 +61,46 @@ public record DecisionForm(
                 field.apply("lost"),
                 field.apply("currency").toUpperCase(Locale.ROOT),
                 field.apply("providerRefundId"),
-                field.apply(field.apply("resolution")));
+                field.apply(field.apply("resolution")),
+                fields.containsKey(field.apply("resolution") + "-needs-approval"));
     }
 
     /**
-     * The form as it is first shown, which is normally empty. A provider without idempotency keys shows only a payment's refunded total, so
-     * the operator has no amount and refund id to copy. For a refund in review there, the form is prefilled with both, unless the total is
-     * still pending.
+     * The form as it is first shown. The id and the amount of a booking are those of {@link RefundViewModel#provenPayout}, which the page
+     * shows. A provider without idempotency keys shows only a payment's refunded total: a refund in review there gets the amount that we
+     * sent, unless the total is still pending.
      */
     public static DecisionForm prefilledFor(RefundViewModel view) {
-        TotalsAroundSend totals = view.totalsAroundSend();
-        if (totals == null || totals.isUnsettled() || !view.isInReview()) {
-            return EMPTY;
+        String currency = view.refund().currency();
+        Outflow payout = view.provenPayout();
+        if (payout != null && payout.amount() != null) {
+            return booking(payout.reference(), payout.amount(), currency);
         }
-        BigDecimal sent = BigDecimal.valueOf(
-                totals.sentMinor(), Money.decimals(view.refund().currency()));
+        TotalsAroundSend totals = view.totalsAroundSend();
+        return totals == null || totals.isUnsettled() || !view.isInReview()
+                ? EMPTY
+                : booking(totals.bookingId(), new Money(totals.sentMinor(), currency), currency);
+    }
+
+    private static DecisionForm booking(String providerRefundId, Money paid, String requestedCurrency) {
+        BigDecimal major = BigDecimal.valueOf(paid.minor(), Money.decimals(paid.currency()));
         return of(Map.of(
                 "providerRefundId",
-                totals.bookingId(),
+                providerRefundId,
                 "amount",
-                sent.stripTrailingZeros().toPlainString()));
+                major.toPlainString().replaceFirst("\\.0+$", ""),
+                "currency",
+                paid.currency().equals(requestedCurrency) ? "" : paid.currency()));
+    }
+
+    /** Whether the operator has sent this form, which is shown again because it was refused. */
+    public boolean wasSent() {
+        return !version.isEmpty();
+    }
+
+    /** The service that keeps the page's word: a decision that was announced as waiting waits, even if the limits allow more by now. */
+    public ReviewService asAnnounced(ReviewService service) {
+        return needsApproval ? service.withApproval() : service;
     }
 
     /** Throws a {@link ProblemException} if a field that the resolution needs is missing or unclear. */
@@ -109,14 +130,16 @@ public record DecisionForm(
                 otherCurrency,
                 namesOutflow ? Long.valueOf(selectedId(ID)) : null,
                 chosen == Resolution.ACCEPT_DIFFERENCE ? Long.valueOf(selectedId(ID)) : null,
-                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null);
+                chosen == Resolution.CLOSE_DISPUTE ? selectedId(".+") : null,
+                chosen == Resolution.MOVE_PAYMENT ? selectedId(".+") : null);
     }
 
     /** The form to show after a refusal: the typed text stays, but the chosen resolution is cleared if the version has changed. */
     public DecisionForm withChoiceClearedIfOutdated(ReviewState now) {
         return version.equals(now.version())
                 ? this
-                : new DecisionForm("", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "");
+                : new DecisionForm(
+                        "", now.version(), evidence, reason, amount, lost, currency, providerRefundId, "", false);
     }
 
     public static void flashSaved(RedirectAttributes redirect, ReviewService.Outcome outcome) {
