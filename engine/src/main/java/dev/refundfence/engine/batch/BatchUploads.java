@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -171,14 +172,16 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    // Equal for two lines that ask for the same refund. Reason and metadata are not compared: the first line's are
-    // kept.
+    // Equal for two lines that say the same. Two lines of 45.00 under one key, with the seats A1 and A2 as their
+    // metadata or reason, are probably two tickets, and skipping the second would leave it unpaid in silence.
     private static String fingerprint(BatchLine.Request request) {
         List<@Nullable Object> values = Arrays.asList(
                 request.paymentId(),
                 request.amountMinor(),
                 request.currency(),
                 request.payment(),
+                request.reason(),
+                new TreeMap<>(request.metadata()),
                 request.providerFields());
         return Sha256.hex(BatchRows.toJson(values)).substring(0, 32);
     }

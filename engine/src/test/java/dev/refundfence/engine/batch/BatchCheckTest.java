@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.Batches.Actor;
@@ -51,6 +52,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BatchCheckTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
+
+    @Test
+    void two_tickets_under_one_key_are_refused_even_if_only_their_reason_or_metadata_tells_them_apart() {
+        String order = shop.store.payment();
+
+        long id = shop.checked(
+                ANN,
+                List.of(
+                        ticket("by-metadata", order, null, Map.of("seat", "A1")),
+                        ticket("by-metadata", order, null, Map.of("seat", "A2")),
+                        ticket("by-reason", order, "seat B1", Map.of()),
+                        ticket("by-reason", order, "seat B2", Map.of()),
+                        ticket("same", order, "festival", Map.of("seat", "C1")),
+                        ticket("same", order, "festival", Map.of("seat", "C1"))));
+
+        assertThat(shop.lines(id))
+                .extracting(line -> line.code() == null ? line.verdict().word() : line.code())
+                .containsExactly("key_repeated", "key_repeated", "key_repeated", "key_repeated", "ready", "duplicate");
+    }
+
+    private static BatchLine.Request ticket(String key, String order, String reason, Map<String, String> metadata) {
+        return new BatchLine.Request(new OperationKey(key), order, 1_500L, "EUR", null, reason, metadata);
+    }
 
     @Test
     void the_check_judges_each_line_after_the_earlier_ones_and_registers_nothing() {
