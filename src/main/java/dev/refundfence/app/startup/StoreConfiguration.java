@@ -238,8 +238,8 @@ public class StoreConfiguration {
 
     /** On the pool of reading requests, which has a connection to spare even while writes are blocked. */
     @Bean
-    FirstAnswers firstAnswers(RequestPools pools) {
-        return new FirstAnswers(new Transactions(pools.reads()));
+    FirstAnswers firstAnswers(RequestPools pools, FailoverMonitor failoverMonitor) {
+        return new FirstAnswers(new Transactions(pools.reads()), failoverMonitor::whyCannotSend);
     }
 
     @Bean

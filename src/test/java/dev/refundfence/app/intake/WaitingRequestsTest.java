@@ -137,7 +137,10 @@ class WaitingRequestsTest {
             }
         };
         return new WaitingRequests(
-                new FirstAnswers(new Transactions(broken)), LONG, maxWaiters, new TaskWatch(System::nanoTime));
+                new FirstAnswers(new Transactions(broken), () -> null),
+                LONG,
+                maxWaiters,
+                new TaskWatch(System::nanoTime));
     }
 
     private Response request(String prefer) {

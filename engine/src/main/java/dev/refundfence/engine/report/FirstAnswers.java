@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -7,6 +8,8 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.StandstillCause;
+import dev.refundfence.engine.fence.BatchGate;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -14,17 +17,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells requests that wait for a provider's first answer when to stop. Nothing that moves money relies on it. Thread-safe.
  *
  * <p>For example, Stripe answers a refund of 30.00 with {@code pending} and an id, which ends the wait. A refund that is held for an
  * approval will get no answer soon, which ends the wait too. After a lost reply the wait goes on, because a webhook may bring the answer.
+ *
+ * @param whyCannotSend why the database or Temporal keeps this instance from sending; null if neither does. Must not block
  */
-public record FirstAnswers(Transactions transactions) {
+public record FirstAnswers(Transactions transactions, Supplier<@Nullable StandstillCause> whyCannotSend) {
 
     private static final Condition SENDS_ARE_STOPPED = DSL.exists(DSL.selectOne()
             .from(PROVIDER_CONTROLS)
@@ -34,6 +41,10 @@ public record FirstAnswers(Transactions transactions) {
                     PROVIDER_CONTROLS.BREAKER_OPENED_AT.isNotNull(),
                     PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW))));
 
+    private static final Condition BATCH_IS_STOPPED = DSL.exists(DSL.selectOne()
+            .from(BATCHES)
+            .where(BATCHES.ID.eq(REFUND_JOBS.BATCH_ID), BatchGate.OF_BATCH.ne(BatchGate.OPEN.word())));
+
     /**
      * Those of the refunds that have their provider's answer, or cannot be expected to get it within {@code longestWait}. One statement.
      *
@@ -41,13 +52,13 @@ public record FirstAnswers(Transactions transactions) {
      * @throws DatabaseFailedException if the database cannot be read
      */
     public Map<RefundKey, RefundWithExtras> findNotWorthWaitingFor(Set<RefundKey> keys, Duration longestWait) {
-        Condition isNotSentSoon = REFUND_JOBS
-                .NEXT_ACTION
-                .eq(NextAction.SEND)
-                .and(REFUND_JOBS
-                        .NEXT_RUN_AT
-                        .gt(DatabaseClock.nowPlus(longestWait))
-                        .or(SENDS_ARE_STOPPED));
+        Condition isSendPutOff = whyCannotSend.get() != null
+                ? DSL.trueCondition()
+                : DSL.or(
+                        REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.nowPlus(longestWait)),
+                        SENDS_ARE_STOPPED,
+                        BATCH_IS_STOPPED);
+        Condition isNotSentSoon = REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(isSendPutOff);
         // A refund that has ended, is in review or is held has no next run.
         Condition isOver =
                 DSL.or(REFUND_JOBS.NEXT_RUN_AT.isNull(), REFUND_JOBS.PROVIDER_REFUND_ID.isNotNull(), isNotSentSoon);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.dispatch.StandstillCause;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -23,7 +24,9 @@ class FirstAnswersTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final FirstAnswers answers = new FirstAnswers(store.transactions);
+    private StandstillCause whyCannotSend;
+
+    private final FirstAnswers answers = new FirstAnswers(store.transactions, () -> whyCannotSend);
 
     @Test
     void a_refund_that_is_queued_or_being_sent_is_waited_for() {
@@ -76,6 +79,17 @@ class FirstAnswersTest {
         assertThat(isOver(queued)).isFalse();
 
         store.asOwner("UPDATE provider_controls SET " + stop);
+
+        assertThat(isOver(queued)).isTrue();
+        assertThat(isOver(inFlight)).isFalse();
+    }
+
+    @Test
+    void while_this_instance_cannot_send_only_a_call_in_flight_is_waited_for() {
+        long queued = store.accepted();
+        long inFlight = store.sending().jobId();
+
+        whyCannotSend = StandstillCause.TEMPORAL_UNREACHABLE;
 
         assertThat(isOver(queued)).isTrue();
         assertThat(isOver(inFlight)).isFalse();
