@@ -93,10 +93,6 @@ public final class TestLedger implements Addressed, AutoCloseable {
         return "unconfigured-" + UNCONFIGURED.incrementAndGet();
     }
 
-    public SchemaAccess schema() {
-        return schema;
-    }
-
     public Bookkeeper book() {
         return context.getBean(Bookkeeper.class);
     }

@@ -116,11 +116,6 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
         } while (next != null);
     }
 
-    /** The payments whose id at the caller or at the provider is exactly {@code id}. */
-    public List<StoredPayment> paymentsWithId(String id) {
-        return transactions.read(sql -> visiblePayments(SearchText.payments(sql, Set.of(id))));
-    }
-
     /** The payments that {@link RefundFilter#text} finds: by an id in any case, or by the number at its end. */
     public List<StoredPayment> paymentsMatchingText(String text) {
         return transactions.read(

@@ -130,7 +130,7 @@ record SearchText(List<Range> ranges, Condition matches) {
     }
 
     /** The payments whose id at the caller or at the provider is one of these. */
-    static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
+    private static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
         return sql.selectFrom(PAYMENTS)
                 .where(PAYMENTS.CALLER.in(callers(sql)), PAYMENTS.PAYMENT_ID.in(ids))
                 .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))

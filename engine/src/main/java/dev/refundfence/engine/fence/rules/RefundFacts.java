@@ -155,14 +155,6 @@ public record RefundFacts(
                 .isPresent();
     }
 
-    /** Whether a look-up that began at this time or later has got an answer. */
-    public boolean hasAnsweredLookUpSince(Instant time) {
-        return calls.stream()
-                .filter(call ->
-                        call.kind() == NextAction.RECONCILE && !call.begunAt().isBefore(time))
-                .anyMatch(call -> !call.isInconclusive() || call.outcome() == OutcomeKind.NOT_FOUND);
-    }
-
     /** Whether the current claim is a look-up that began after {@code time} and reported a failure. */
     public boolean isFailureReportedAfter(Instant time) {
         return !calls.isEmpty()
