@@ -64,9 +64,9 @@ public record BatchResponse(
      * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded},
      *     {@code left_out} and {@code refused}. The first are paid, and the second if the start has {@code pay_repeats}.
      * @param seconds The least time that sending takes at the providers' rate limits.
-     * @param dailyLimitLeftMinor By currency, what would remain of the caller's daily refund limit if the batch started now. A negative
-     *     amount means that the batch exceeds the daily limit, and single refunds would be refused. Empty without a limit, and after the
-     *     start.
+     * @param dailyLimitLeftMinor By currency, what the caller's batches could still refund today if this one started now. Batches may
+     *     use nine tenths of the caller's daily limit. A negative amount means that so much of the batch would wait for the next day.
+     *     Empty without a limit, and after the start.
      */
     public record BatchPreview(
             List<BatchTotal> totals,

@@ -261,8 +261,8 @@ final class Submit implements Callable<Integer> {
             print(
                     left.asLong() < 0
                             ? "THIS EXCEEDS THE DAILY LIMIT by " + amount
-                                    + ": the rest and all single refunds would wait until 00:00 UTC, or longer"
-                            : "this leaves " + amount + " of today's limit for single refunds");
+                                    + ": the rest would wait until 00:00 UTC, or longer (batches may use nine tenths of the limit)"
+                            : "this leaves " + amount + " of today's limit for other batches");
         });
         long seconds = preview.path("seconds").asLong();
         print("sending takes at least " + (seconds < 120 ? seconds + " s" : seconds / 60 + " min"));

@@ -113,7 +113,8 @@ class RefundsController {
      * @param providerFields Fields for the payment's provider, such as Stripe's {@code reverse_transfer}. The provider's page lists them. A
      *     repeated request must have the same.
      * @param bulk Set it if this refund is one of many that can wait. When the provider's rate limit is used up, refunds without this flag
-     *     are sent first. The default is false, and the first request's value is kept.
+     *     are sent first. Refunds with it may use only nine tenths of your daily limit. The default is false, and the first request's
+     *     value is kept.
      */
     @Schema(example = """
             {"payment_id":"pay-1001","amount_minor":1500,"currency":"TWD"}""")

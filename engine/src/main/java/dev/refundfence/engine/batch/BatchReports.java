@@ -138,8 +138,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      *
      * @param lines how many lines have each verdict, including counts of zero
      * @param duration the least time that sending takes at the providers' rate limits
-     * @param dailyLimitLeft by currency, the minor units that the caller could still refund today if the batch started now; negative if the
-     *     batch exceeds the limit. Filled only if the caller has a limit and the batch waits for its start
+     * @param dailyLimitLeft by currency, the minor units that the caller's batches could still refund today if this one started now;
+     *     negative if it does not fit. Filled only if the caller has a limit and the batch waits for its start
      */
     public record Preview(
             Batch batch,
@@ -179,7 +179,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     private Map<String, Long> dailyLimitLeft(DSLContext sql, BatchesRecord row) {
         Map<String, Long> before =
-                row.getState() == BatchState.CHECKED ? limits.leftToday(sql, row.getCaller()) : Map.of();
+                row.getState() == BatchState.CHECKED ? limits.leftForBulkToday(sql, row.getCaller()) : Map.of();
         Map<String, Long> after = new TreeMap<>();
         for (Total total : BatchRows.totals(row)) {
             String currency = total.amount().currency();

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * refund counts on the day it is accepted, however it ends. A refund that an operator requested counts on the day of its approval,
  * if it needs one.
  *
+ * <p>Bulk refunds, such as a batch's lines, leave the last tenth of the limit to single refunds. For example, with a limit of 50,000.00, a
+ * batch pauses when the day's total reaches 45,000.00, and a customer who then returns a jacket is still refunded.
+ *
  * @param byCaller each caller's limits in minor units, by upper-case currency. A caller that has none is unlimited; the others may refund
  *     only in their listed currencies
  */
@@ -40,10 +43,11 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
                 request, () -> addToTodaysTotal(sql, request.key().caller().value(), request.amount(), now));
     }
 
-    /** The minor units that the caller may still refund today, by currency; empty if it has no limit. Locks nothing. */
-    public Map<String, Long> leftToday(DSLContext sql, String caller) {
+    /** The minor units that the caller's bulk refunds may still take today, by currency; empty if it has no limit. Locks nothing. */
+    public Map<String, Long> leftForBulkToday(DSLContext sql, String caller) {
         Map<String, Long> left = new HashMap<>(byCaller.getOrDefault(caller, Map.of()));
-        left.replaceAll((currency, limit) -> limit - todaysTotal(sql, caller, currency, DatabaseClock.read(sql)));
+        left.replaceAll(
+                (currency, limit) -> limitForBulk(limit) - todaysTotal(sql, caller, currency, DatabaseClock.read(sql)));
         return left;
     }
 
@@ -61,13 +65,22 @@ public record DailyLimits(Map<String, Map<String, Long>> byCaller) {
         }
         Money amount = request.amount();
         Money limit = new Money(limits.getOrDefault(amount.currency(), 0L), amount.currency());
-        return amount.minor() <= limit.minor() && totalWithThisRefund.getAsLong() <= limit.minor()
+        // A bulk refund that alone exceeds the limit for bulk refunds counts as a single one, or it would wait for
+        // ever.
+        boolean isBulk = request.extras().bulk() && amount.minor() <= limitForBulk(limit.minor());
+        long most = isBulk ? limitForBulk(limit.minor()) : limit.minor();
+        return amount.minor() <= most && totalWithThisRefund.getAsLong() <= most
                 ? null
                 : new AcceptAnswer.Refused(
                         RefusalCode.DAILY_LIMIT_EXCEEDED,
                         "amount_minor: this would take " + caller + " over its " + limit + " a day (refunds.callers."
-                                + caller + ".limits." + amount.currency()
-                                + "); ask again with the same key after 00:00 UTC, or when the limit is raised");
+                                + caller + ".limits." + amount.currency() + ")"
+                                + (isBulk ? ", or into the last tenth, which bulk refunds may not use" : "")
+                                + "; ask again with the same key after 00:00 UTC, or when the limit is raised");
+    }
+
+    private static long limitForBulk(long limit) {
+        return limit - limit / 10;
     }
 
     /** Returns the new total. */

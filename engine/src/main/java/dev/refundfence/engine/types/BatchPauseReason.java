@@ -13,7 +13,7 @@ public enum BatchPauseReason implements LowerCaseEnum {
     /** The merchant's balance ran out at the provider that the note names. The batch resumes once we learn of a top-up. */
     LOW_BALANCE,
     /**
-     * The next line would exceed the caller's daily limit. Refunds that were already accepted are still sent, and
+     * The next line would exceed nine tenths of the caller's daily limit. Refunds that were already accepted are still sent, and
      * the batch resumes by itself when that line fits.
      */
     DAILY_LIMIT,

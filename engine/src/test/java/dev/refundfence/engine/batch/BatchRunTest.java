@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
@@ -35,6 +36,7 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.report.FirstAnswers;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
@@ -56,6 +58,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -377,11 +380,24 @@ class BatchRunTest {
     }
 
     @Test
+    void a_request_for_a_lines_key_waits_for_no_answer_while_the_batch_is_paused() {
+        var answers = new FirstAnswers(shop.store.transactions, () -> null);
+        Set<RefundKey> line = Set.of(BatchFixture.key("k-1"));
+        long id = shop.approved(tickets(1));
+        shop.runWithoutSends();
+        assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).isEmpty();
+
+        shop.batches.pause(id, ANN, "let us look first");
+
+        assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).containsOnlyKeys(line);
+    }
+
+    @Test
     void the_preview_compares_the_batch_with_what_is_left_of_the_daily_limit() {
         var reports = new BatchReports(
-                shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 5_000L, "TWD", 1L))));
+                shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L))));
         long id = shop.checked(ANN, tickets(3));
-        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 500L));
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", 900L));
         assertThat(shop.reports.preview(id).dailyLimitLeft())
                 .as("without a limit")
                 .isEmpty();
@@ -389,15 +405,15 @@ class BatchRunTest {
         // Tomorrow too, in case midnight passes.
         shop.store.asOwner("INSERT INTO daily_totals (caller, currency, utc_day, accepted_minor) VALUES"
                 + " ('shop', 'EUR', UTC_DATE(), 2000), ('shop', 'EUR', UTC_DATE() + INTERVAL 1 DAY, 2000)");
-        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", -1_500L));
+        assertThat(reports.preview(id).dailyLimitLeft()).containsOnly(entry("EUR", -1_100L));
 
         shop.start(id, BatchFixture.BOB);
         assertThat(reports.preview(id).dailyLimitLeft()).isEmpty();
     }
 
     @Test
-    void the_daily_limit_pauses_the_acceptance_and_refuses_no_line() {
-        shop.dailyLimits = Map.of("EUR", 3_000L);
+    void the_daily_limit_pauses_the_acceptance_before_its_last_tenth_and_refuses_no_line() {
+        shop.dailyLimits = Map.of("EUR", 4_500L);
         long id = shop.approved(tickets(3));
         // One step, because a later one could fall on the next day.
         shop.runner().advanceStartedBatches();
@@ -407,7 +423,7 @@ class BatchRunTest {
         Object counted = shop.store.transactions.read(sql -> sql.fetchValue("SELECT accepted_minor FROM daily_totals"));
         assertThat(counted).isEqualTo(3_000L);
 
-        shop.dailyLimits = Map.of("EUR", 4_500L);
+        shop.dailyLimits = Map.of("EUR", 5_000L);
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));

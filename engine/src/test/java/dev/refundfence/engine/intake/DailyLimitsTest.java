@@ -50,6 +50,26 @@ class DailyLimitsTest {
     }
 
     @Test
+    void bulk_refunds_leave_the_last_tenth_to_single_refunds() {
+        assertThat(ask(bulk(900))).isEqualTo("Accepted");
+        assertThat(ask(bulk(1))).isEqualTo("daily_limit_exceeded");
+        assertThat(ask(StoreFixture.request(store.payment(), 100))).isEqualTo("Accepted");
+        assertThat(ask(StoreFixture.request(store.payment(), 1))).isEqualTo("daily_limit_exceeded");
+    }
+
+    @Test
+    void a_bulk_refund_that_would_never_fit_into_nine_tenths_may_use_the_whole_limit() {
+        assertThat(ask(bulk(1_001))).isEqualTo("daily_limit_exceeded");
+        assertThat(ask(bulk(901))).isEqualTo("Accepted");
+    }
+
+    private ValidRefundRequest bulk(long minor) {
+        ValidRefundRequest single = StoreFixture.request(store.payment(), minor);
+        return new ValidRefundRequest(
+                single.key(), single.paymentId(), single.amount(), new ValidRefundRequest.Extras(null, Map.of(), true));
+    }
+
+    @Test
     void repeats_and_refusals_use_nothing_up_and_a_refused_key_is_accepted_on_the_next_day() {
         String payment = store.payment();
         ValidRefundRequest first = StoreFixture.request(payment, 900);

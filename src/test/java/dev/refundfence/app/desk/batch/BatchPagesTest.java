@@ -98,10 +98,10 @@ class BatchPagesTest {
     @Test
     void the_preview_says_what_the_batch_leaves_of_the_daily_limit() {
         check();
-        assertThat(ann.open(page).text()).contains("shop can still refund €5.00 today");
+        assertThat(ann.open(page).text()).contains("batches of shop can still refund €3.00 today");
 
         set("totals = JSON_SET(totals, '$[0].amount.minor', " + (DeskFixture.DAILY_LIMIT + 100) + ")");
-        assertThat(ann.open(page).text()).contains("exceeds what is left of the daily limit of shop by €1.00");
+        assertThat(ann.open(page).text()).contains("exceeds what the daily limit of shop leaves for batches by €3.00");
     }
 
     @Test
