@@ -49,6 +49,7 @@ final class GuardsPage {
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
                 - A failover that loses a confirmed COMMIT has [its own model](../explanation/failover.md#how-a-loss-is-noticed).
                 - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md#guards), disputes, acceptance, forged messages,
+                  held refunds, cancels after a refusal, unapproved bank transfers,
                   an amount that differs from the refund request, and a listing that never ends.
                 - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
                 - A look-up finds a refund by its key, except in the model of two refunds of one payment.
