@@ -4,16 +4,15 @@
 /* [jooq ignore start] */
 
 -- An operator's refund that has ended unpaid stays in the inbox. Those that operators ended themselves do not.
+-- A batch has one item for all its lines: see counted_failures below.
 UPDATE refund_jobs
 SET waits_for = 'unpaid', waiting_since = closed_at
-WHERE state = 'failed' AND requested_by IS NOT NULL AND NOT refused
-  AND failure_code NOT IN ('paid_another_way', 'confirm_nothing_moved', 'batch_cancelled');
+WHERE state = 'failed' AND requested_by IS NOT NULL AND batch_id IS NULL AND NOT refused
+  AND failure_code NOT IN ('paid_another_way', 'confirm_nothing_moved');
 
-UPDATE refund_jobs j
-LEFT JOIN batches b ON b.id = j.batch_id
-SET j.waits_for = 'unpaid', j.waiting_since = j.closed_at
-WHERE j.state = 'cancelled' AND j.requested_by IS NOT NULL
-  AND NOT j.failure_code <=> 'rejected' AND NOT b.state <=> 'cancelled';
+UPDATE refund_jobs
+SET waits_for = 'unpaid', waiting_since = closed_at
+WHERE state = 'cancelled' AND requested_by IS NOT NULL AND batch_id IS NULL AND NOT failure_code <=> 'rejected';
 
 -- The reference of an unnamed chargeback ended in a space, so it shared its row with the payment's unexplained refunds.
 UPDATE outflows SET reference = CONCAT(reference, '*') WHERE kind = 'unexplained' AND source = 'bank' AND reference LIKE '% ';
@@ -67,13 +66,15 @@ UPDATE batches SET pause = 'many_failures' WHERE pause = 'early_failures';
 /* [jooq ignore stop] */
 
 -- The hash of a request for all that is left has the word instead of the amount (ValidRefundRequest.hash). The lines of
--- earlier batches get that hash, so that the same line is still a repeat.
+-- earlier batches get that hash, so that the same line is still a repeat. An erased line no longer says what it asked for,
+-- and gets that hash if its refund is of the whole payment.
 /* [jooq ignore start] */
 UPDATE batch_lines l
 JOIN batches b ON b.id = l.batch_id
 JOIN refund_jobs j ON j.caller = b.caller AND j.operation_key = l.operation_key AND j.batch_id = b.id
+JOIN payments p ON p.caller = j.caller AND p.payment_id = j.payment_id
 SET j.request_hash = SHA2(CONCAT(j.payment_id, CHAR(0), 'all', CHAR(0), j.currency), 256)
-WHERE l.request LIKE '%"amountMinor":null%';
+WHERE l.request LIKE '%"amountMinor":null%' OR (l.content_since IS NULL AND j.amount_minor = p.captured_minor);
 /* [jooq ignore stop] */
 
 -- Whether the start has confirmed the lines that look repeated. Batches that 0.1.0 has started pay them.
@@ -108,6 +109,15 @@ CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
 DELETE v FROM batch_verdicts v JOIN batches b ON b.id = v.batch_id WHERE b.state IN ('checking', 'checked');
 UPDATE batches SET state = 'checking', checked_lines = 0, totals = '[]', digest = NULL, changed_at = UTC_TIMESTAMP(6)
 WHERE state IN ('checking', 'checked');
+
+-- The batches that have ended get the count of their unpaid lines, as by UnpaidLines.beginCountIfDue. The application does the counting.
+UPDATE batches b
+SET counted_failures = (SELECT COUNT(*) FROM refund_jobs j WHERE j.batch_id = b.id AND j.batch_status IN ('failed', 'cancelled'))
+WHERE started_at IS NOT NULL AND ended_at IS NOT NULL;
+UPDATE batches b
+SET recount_line = 0, runner_until = UTC_TIMESTAMP(6)
+WHERE counted_failures IS NOT NULL AND (counted_failures > 0 OR state = 'cancelled'
+    OR EXISTS (SELECT 1 FROM batch_verdicts v WHERE v.batch_id = b.id AND v.verdict = 'refused'));
 /* [jooq ignore stop] */
 
 -- A file that waits at the desk while its uploader says which column is which (WaitingFiles). An operator has at most one.

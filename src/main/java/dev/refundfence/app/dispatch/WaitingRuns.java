@@ -20,6 +20,8 @@ import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -36,8 +38,10 @@ final class WaitingRuns {
 
     private static final Logger LOG = LoggerFactory.getLogger(WaitingRuns.class);
     private static final int PAGE_SIZE = 100;
-    private static final String WAITING =
-            "WorkflowType='RefundWorkflow' AND ExecutionStatus='Running' AND RefundState IN ('ready', 'running', 'manual_review')";
+    private static final String OPEN = "WorkflowType='RefundWorkflow' AND ExecutionStatus='Running'";
+    // A run that has not waited yet shows none of these.
+    private static final Set<String> WAITING_STATES = Set.of("ready", "running", "manual_review");
+    private static final Pattern OLD_ID_SUFFIX = Pattern.compile("~[0-9a-f]+$");
 
     private final Claims claims;
     private final WorkflowClient client;
@@ -96,7 +100,7 @@ final class WaitingRuns {
     private List<WorkflowExecutionMetadata> listNextPage() {
         var request = ListWorkflowExecutionsRequest.newBuilder()
                 .setNamespace(client.getOptions().getNamespace())
-                .setQuery(WAITING)
+                .setQuery(OPEN)
                 .setPageSize(pageSize)
                 .setNextPageToken(nextPage)
                 .build();
@@ -116,13 +120,17 @@ final class WaitingRuns {
                 .setWorkflowExecution(listed.getExecution())
                 .build());
         String shown = listed.getTypedSearchAttributes().get(RefundSearchAttributes.WAITS_FOR);
+        String state = listed.getTypedSearchAttributes().get(RefundSearchAttributes.STATE);
+        boolean waits = state != null && WAITING_STATES.contains(state);
         try {
-            if (shown == null) {
+            if (OLD_ID_SUFFIX.matcher(id).find() || (waits && shown == null)) {
                 replaceRunOfFirstVersion(run, id);
-            } else if (WorkflowIds.keyOf(id)
-                    .map(claims::statusIfIdle)
-                    .filter(refund -> !shown.equals(refund.waitsFor()))
-                    .isPresent()) {
+            } else if (waits
+                    && shown != null
+                    && WorkflowIds.keyOf(id)
+                            .map(claims::statusIfIdle)
+                            .filter(refund -> !shown.equals(refund.waitsFor()))
+                            .isPresent()) {
                 run.signal("wake");
             }
         } catch (WorkflowNotFoundException ended) {
@@ -132,12 +140,13 @@ final class WaitingRuns {
 
     /**
      * A run of version 0.1.0 shows no cause, and may have an id that the dispatcher does not wake, such as {@code refund/shop/RMA-5~7}.
+     * No worker can continue a run with such an id, so it is replaced even if the upgrade has interrupted its first send.
      * Replacing 10,000 takes one instance 25 minutes. Meanwhile a run whose id has not changed must still answer its caller's cancel, so the
      * workflow can also replay such histories ({@code OperatorView.labelsTimeline}).
      */
     private void replaceRunOfFirstVersion(WorkflowStub run, String id) {
         run.terminate("After an upgrade, the refund goes on in a new run with the id refund/<caller>/<operation key>.");
-        WorkflowIds.keyOf(id.replaceFirst("~[0-9a-f]+$", "")).ifPresent(key -> {
+        WorkflowIds.keyOf(OLD_ID_SUFFIX.matcher(id).replaceFirst("")).ifPresent(key -> {
             RefundStatus refund = claims.statusIfIdle(key);
             if (refund != null) {
                 RefundStarts.wakeOrStart(

@@ -1,246 +1,590 @@
 package dev.refundfence.app.deployment;
 
-import static dev.refundfence.app.support.FailoverScene.AMOUNT;
+import static dev.refundfence.app.deployment.UpgradeScene.NEW;
+import static dev.refundfence.app.deployment.UpgradeScene.OLD;
+import static dev.refundfence.app.deployment.UpgradeScene.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.refundfence.app.support.FailoverScene;
+import dev.refundfence.app.deployment.UpgradeScene.Proposal;
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.Guide;
 import dev.refundfence.client.Acceptance;
-import dev.refundfence.client.HttpRefundClient;
-import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
+import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeProvider.Fault;
-import dev.refundfence.services.Folders;
 import dev.refundfence.services.Instance;
-import dev.refundfence.services.Jars;
-import dev.refundfence.services.MysqlNode;
-import dev.refundfence.services.Ports;
-import dev.refundfence.services.Progress;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Follows docs/how-to/upgrade.md, there and back, while a caller requests refunds at two instances. The new build adds a column to every
- * table, and neither build can replay the other's workflow runs. Money is counted at a Stripe that forgets each key at once.
+ * Follows docs/how-to/upgrade.md with the real version 0.1.0. That version fills the database through its own interfaces, and is killed
+ * during a send. Money is counted at the fakes of Stripe and Adyen.
  */
 @Tag("service")
 @Tag("long")
 @Tag("guides")
 class UpgradeIT {
 
-    private static final String OLD = "refund-fence-old.jar";
-    private static final String NEW = "refund-fence-new.jar";
-    private static final Progress PROGRESS = Progress.printingTo(System.out);
+    /** The key, its state at the upgrade, and its end with the cents that its provider has paid. A key with a capital had another workflow id. */
+    private static final String REFUNDS = """
+            paid               | succeeded                   | succeeded [1500]
+            Paid-by-Temporal   | succeeded                   | succeeded [1500]
+            adyen-paid         | succeeded                   | succeeded [1500]
+            erased             | succeeded                   | succeeded [1500]
+            returns-later      | succeeded                   | returned []
+            returned           | returned                    | returned []
+            declined           | failed                      | failed []
+            operators-declined | failed                      | failed []
+            accepted-case      | failed                      | failed [500, 500]
+            too-much           | failed                      | failed []
+            refused-in-dispute | failed                      | failed []
+            cancelled          | cancelled                   | cancelled []
+            adyen-paused       | queued                      | succeeded [1500]
+            adyen-approved     | queued                      | succeeded [6000]
+            Awaits-Approval    | held_approval               | succeeded [6000]
+            cancelled-later    | held_approval               | cancelled []
+            Disputed           | held_disputed               | succeeded [1500]
+            pending            | pending                     | succeeded [1500]
+            adyen-Pending      | pending                     | succeeded [1500]
+            reply-lost         | unanswered                  | succeeded [1500]
+            request-lost       | unanswered                  | succeeded [1500]
+            In-Flight          | unanswered                  | succeeded [1500]
+            proposed           | review_refusal_unclear      | succeeded [1500]
+            Captured-Less      | review_captured_less        | failed []
+            in-dashboard       | review_refunded_outside     | succeeded [1500]
+            adyen-low-balance  | review_insufficient_balance | succeeded [1500]
+            finished-amount    | succeeded                   | succeeded [1500]
+            finished-all       | succeeded                   | succeeded [1500]
+            finished-erased    | succeeded                   | succeeded [1500]
+            finished-declined  | failed                      | failed []
+            half-1             | succeeded                   | succeeded [1500]
+            half-2             | succeeded                   | succeeded [1500]
+            half-3             | succeeded                   | succeeded [1500]
+            half-4             | succeeded                   | succeeded [1500]
+            half-5             | succeeded                   | succeeded [1500]
+            half-6             | succeeded                   | succeeded [1500]
+            adyen-half-7       | queued                      | succeeded [1500]
+            adyen-half-8       | queued                      | succeeded [1500]
+            half-9             | none                        | succeeded [1500]
+            half-10            | none                        | succeeded [1500]
+            half-11            | none                        | succeeded [1500]
+            half-12            | none                        | succeeded [1500]
+            unstarted-1        | none                        | succeeded [1500]
+            unstarted-2        | none                        | succeeded [1500]
+            """;
 
-    private final Path folder = Folders.createTemporary("refunds-upgrade");
-    private final Path log = folder.resolve("instances.log");
-    private final List<Instance> instances = new ArrayList<>();
+    private static final String STATES = """
+            SELECT operation_key, CASE
+                WHEN closed_at IS NOT NULL THEN state
+                WHEN waits_for LIKE 'held%' OR waits_for LIKE 'review%' THEN waits_for
+                WHEN first_sent_at IS NULL THEN 'queued'
+                WHEN provider_refund_id IS NULL THEN 'unanswered'
+                ELSE 'pending' END
+            FROM refund_jobs""";
 
-    private MysqlNode database;
-    private FailoverScene scene;
-    private Guide guide;
-    private volatile boolean callerStops;
+    private static final String DECLINED = "\"code\":\"amount_too_small\"";
+    private static final String TRY_SETTINGS = "exit status";
 
-    @BeforeEach
-    void startTwoOldInstances() throws IOException {
-        database = MysqlNode.initialise(PROGRESS).orElseGet(() -> abort("there is no mysqld"));
-        database.start();
-        scene = FailoverScene.withDevelopmentTemporal(database);
-        guide = scene.guide(folder);
-        Files.copy(Folders.home().resolve("src/target/refunds-exec.jar"), folder.resolve(OLD));
-        buildNewVersion();
-        instances.add(scene.stack.application());
-        instances.add(start(OLD, Ports.reserveFree(), Ports.reserveFree()));
-    }
+    private final Map<String, String> atUpgrade = column(1);
+    private final Map<String, String> atEnd = column(2);
 
-    @AfterEach
-    void stop() throws IOException {
-        callerStops = true;
-        instances.forEach(Instance::kill);
-        if (scene != null) {
-            scene.close();
-            database.close();
-        }
-    }
+    /** Stripe's gateway fails every further request about these payments. */
+    private final Set<String> cutOff = ConcurrentHashMap.newKeySet();
+
+    @AutoClose
+    private UpgradeScene scene;
+
+    @AutoClose
+    private FirstRelease.Client oldClient;
+
+    private List<String> finishedFile;
+    private String finishedBatch;
+    private String halfRunBatch;
+    private String unstartedBatch;
 
     @Test
-    void two_builds_share_the_refunds_in_flight_and_each_is_paid_once_without_a_person() throws Exception {
-        List<RefundClient> clients = instances.stream().map(this::client).toList();
-        var caller = CompletableFuture.supplyAsync(
-                () -> requestRefunds(clients),
-                task -> Thread.ofPlatform().daemon().start(task));
-        List<String> begunByOld = pendingAtStripe("old");
+    void each_refund_of_the_first_release_ends_rightly_and_each_old_key_answers_as_before() throws Exception {
+        Instance old = startOldVersion();
+        closeSomeRefunds();
+        holdSomeRefunds();
+        runBatches();
+        loseSomeCalls();
+        var waitingCaller = new FutureTask<>(() -> oldClient.await("Awaits-Approval"));
+        Thread.ofPlatform().daemon().start(waitingCaller);
+        Proposal approval = scene.proposalOn("/refunds/shop/Awaits-Approval");
+        Proposal resend = scene.proposalOn("/refunds/shop/proposed");
+        String oldStart = scene.awaitStartBody(unstartedBatch);
+        DeskClient oldSession = logIn();
+        JsonNode refunds =
+                succeeded(scene.shop.get("/v1/refunds?limit=500")).body().required("items");
+        Map<String, String> answers = repeatRequests(refunds);
+        Map<String, JsonNode> closed = readClosedRefunds();
+        String refundsPage = "/v1/refunds?limit=5&cursor="
+                + scene.shop.get("/v1/refunds?limit=5").text("next_cursor");
+        List<String> listedRefunds = values(scene.shop.get(refundsPage), "operation_key");
+        String eventsPage = "/events?state=waiting&limit=5&cursor="
+                + scene.operators.get("/events?state=waiting&limit=5").text("next_cursor");
+        List<String> listedEvents = values(scene.operators.get(eventsPage), "event_id");
 
-        guide.run(Guide.block("upgrade", "jar migrate"));
-        assertThat(scene.query("SELECT MAX(version) FROM flyway_schema_history"))
-                .isEqualTo("2.1");
-        replaceInTurn(NEW);
-        complete(begunByOld);
-        assertThat(guide.run(Guide.block("upgrade", NEW + " verify"))).contains("our records are consistent");
+        correctSettings();
+        assertThat(scene.asMigrationUser().runRefused(Guide.block("upgrade", "jar migrate")))
+                .contains("nothing was changed: stop all instances");
+        killDuringSend(old);
+        assertThat(states(atUpgrade.keySet())).isEqualTo(atUpgrade);
+        Map<String, String> undelivered = query("SELECT event_id, payload FROM outbox_events");
+        migrateAndStart();
 
-        List<String> begunByNew = pendingAtStripe("new");
-        guide.run(Guide.block("upgrade", "jar migrate").replace(NEW, OLD));
-        replaceInTurn(OLD);
-        complete(begunByNew);
+        assertThat(repeatRequests(refunds)).isEqualTo(answers);
+        assertThat(readClosedRefunds()).containsAllEntriesOf(closed);
+        assertThat(values(scene.shop.get(refundsPage), "operation_key"))
+                .hasSize(5)
+                .isEqualTo(listedRefunds);
+        assertThat(values(scene.operators.get(eventsPage), "event_id"))
+                .hasSize(5)
+                .isEqualTo(listedEvents);
+        assertThat(oldSession.open("/desk").select("input[name=password]")).hasSize(1);
+        openEveryPage();
 
-        callerStops = true;
-        List<String> requested = caller.join();
-        scene.awaitState(requested, "succeeded");
-        scene.assertPaid(requested, 1);
-        scene.assertPaid(begunByOld, 1);
-        scene.assertPaid(begunByNew, 1);
-        assertThat(guide.run(Guide.block("upgrade", OLD + " verify")))
+        succeeded(scene.approve(approval));
+        succeeded(scene.approve(resend));
+        goOnWithTheOtherRefunds(oldStart);
+        awaitEnds();
+        assertThat(waitingCaller.get(2, TimeUnit.MINUTES)).containsIgnoringCase("state=succeeded");
+        assertNoRunStaysOpen();
+        assertThatUnpaidOperatorRequestsAreInTheInbox();
+        assertThatTheShopHearsOfAll(undelivered);
+        assertThat(repeatRequests(refunds)).isEqualTo(answers);
+        assertThatOldKeysAreTaken(refunds);
+        assertThat(scene.run(Guide.block("upgrade", "jar verify"))).contains("our records are consistent");
+        assertThat(ends()).isEqualTo(atEnd);
+        System.out.println(atEnd.size() + " refunds have ended rightly, " + answers.size()
+                + " old keys answer as before, and " + undelivered.size() + " old events have arrived");
+    }
+
+    // Version 0.1.0
+
+    private Instance startOldVersion() throws IOException, InterruptedException, ReflectiveOperationException {
+        scene = new UpgradeScene(FirstRelease.jar());
+        assumeFalse(scene.stack.temporal().isEmbedded(), "the embedded Temporal server cannot list runs");
+        // A batch must stay paused for its daily limit, which begins anew at midnight.
+        Waits.await()
+                .atMost(Duration.ofMinutes(16))
+                .until(() -> LocalTime.now(ZoneOffset.UTC).isBefore(LocalTime.of(23, 45)));
+        scene.settings.putAll(Map.of(
+                "REFUNDS_APPROVAL_ABOVE_EUR", "5000",
+                "REFUNDS_APPROVAL_ABOVE_GBP", "5000",
+                "REFUNDS_CALLERS_SHOP_LIMITS_EUR", "1000000",
+                "REFUNDS_CALLERS_SHOP_LIMITS_GBP", "12000",
+                // 0.1.0 takes the first as milliseconds, and ignores the misspelt second.
+                "REFUNDS_SWEEP_EVERY", "1000",
+                "REFUNDS_ADMISSION_TIMEOT", "5s"));
+        scene.asMigrationUser().run("java -jar " + OLD + " migrate");
+        oldClient = scene.oldTemporalClient();
+        return scene.serve(OLD);
+    }
+
+    private void closeSomeRefunds() throws ReflectiveOperationException {
+        List.of("paid", "adyen-paid", "erased", "returns-later", "returned").forEach(this::payAndRequest);
+        scene.payment("Paid-by-Temporal");
+        assertThat(oldClient.request("Paid-by-Temporal", 1_500)).startsWith("Accepted");
+        for (String key : List.of("declined", "accepted-case")) {
+            scene.stripe.refuseNext(scene.payment(key), DECLINED);
+            succeeded(scene.request(key, 1_500));
+        }
+        scene.stripe.refuseNext(scene.payment("operators-declined"), DECLINED);
+        asOperator("/refunds", """
+                {"dry_run":false,"caller":"shop","operation_key":"operators-declined","payment_id":"operators-declined",
+                 "amount_minor":1500,"currency":"EUR","reason":"a missing part"}""");
+        succeeded(scene.approve(scene.proposalOn("/refunds/shop/operators-declined")));
+        scene.payment("too-much");
+        assertThat(scene.request("too-much", 20_000).brief()).isEqualTo("422 exceeds_refundable");
+        scene.payment("refused-in-dispute");
+        succeeded(scene.shop.post("/v1/payments/refused-in-dispute/dispute", null, "{\"disputed\":true}"));
+        assertThat(scene.request("refused-in-dispute", 1_500).brief()).isEqualTo("422 payment_disputed");
+        Waits.await().until(() -> states(Set.of("returned")).containsValue("succeeded"));
+        scene.stripe.failAllRefunds(scene.idAtProvider("returned"));
+        awaitAsAtUpgrade(
+                "paid",
+                "Paid-by-Temporal",
+                "adyen-paid",
+                "erased",
+                "accepted-case",
+                "returns-later",
+                "returned",
+                "declined",
+                "operators-declined");
+        asOperator("/payments/shop/erased/erase", "{\"reason\":\"the customer has asked\"}");
+        acceptTwoDashboardRefunds();
+    }
+
+    /** Each may have paid the same debt as a bank transfer. That is two cases in 0.1.0, and one now. */
+    private void acceptTwoDashboardRefunds() {
+        String payment = "/payments/shop/accepted-case";
+        scene.decide("/refunds/shop/accepted-case", "paid_another_way", "");
+        scene.stripe.refundInDashboard(scene.idAtProvider("accepted-case"), 500);
+        scene.stripe.refundInDashboard(scene.idAtProvider("accepted-case"), 500);
+        Waits.await().untilAsserted(() -> {
+            scene.deliverWebhooks();
+            assertThat(scene.operators.get(payment).body().path("cases").findValuesAsString("reason"))
+                    .containsExactly("paid_twice", "paid_twice");
+        });
+        for (JsonNode open : scene.operators.get(payment).body().required("cases")) {
+            scene.decide(payment, "accept_difference", ",\"case_id\":" + open.required("id"));
+        }
+    }
+
+    private void holdSomeRefunds() throws ReflectiveOperationException {
+        scene.pauseSends("stripe", true);
+        List.of("cancelled", "Disputed", "in-dashboard").forEach(this::payAndRequest);
+        succeeded(scene.shop.post("/v1/refunds/cancelled/cancel", null, ""));
+        scene.stripe.dispute(scene.idAtProvider("Disputed"), "needs_response");
+        scene.stripe.refundInDashboard(scene.idAtProvider("in-dashboard"), 1_500);
+        scene.pauseSends("stripe", false);
+        for (String key : List.of("Awaits-Approval", "cancelled-later")) {
+            scene.payment(key);
+            assertThat(oldClient.request(key, 6_000)).startsWith("Accepted");
+        }
+        scene.stripe.setInitialStatus(scene.payment("pending"), "pending");
+        scene.stripe.refuseNext(scene.payment("proposed"), "\"code\":\"a_new_code\"");
+        scene.payment("Captured-Less", 12_000);
+        scene.adyen.simulateLowBalance(scene.payment("adyen-low-balance"));
+        List.of("pending", "proposed", "Captured-Less", "adyen-low-balance")
+                .forEach(key -> succeeded(scene.request(key, 1_500)));
+        awaitAsAtUpgrade("Disputed", "in-dashboard", "pending", "proposed", "Captured-Less", "adyen-low-balance");
+        succeeded(scene.operators.propose("shop", "proposed", "send_again", ""));
+
+        // From here on, no webhook arrives until the upgrade is over.
+        payAndRequest("adyen-Pending");
+        Waits.await().until(() -> states(Set.of("adyen-Pending")).containsValue("pending"));
+        scene.pauseSends("adyen", true);
+        payAndRequest("adyen-paused");
+        scene.payment("adyen-approved");
+        succeeded(scene.request("adyen-approved", 6_000));
+        succeeded(scene.approve(scene.proposalOn("/refunds/shop/adyen-approved")));
+    }
+
+    private void runBatches() {
+        finishedFile = List.of(
+                scene.line("finished-amount", "15.00", "EUR"),
+                scene.line("finished-all", "all", "EUR"),
+                scene.line("finished-erased", "all", "EUR"),
+                scene.line("finished-declined", "15.00", "EUR"));
+        scene.stripe.refuseNext(scene.idAtProvider("finished-declined"), DECLINED);
+        finishedBatch = scene.uploadAsOperator(finishedFile);
+        halfRunBatch = scene.upload(IntStream.rangeClosed(1, 12)
+                .mapToObj(line -> scene.line(
+                        (line == 7 || line == 8 ? "adyen-half-" : "half-") + line,
+                        line % 2 == 0 ? "all" : "15.00",
+                        "GBP"))
+                .toList());
+        unstartedBatch = scene.upload(
+                List.of(scene.line("unstarted-1", "all", "EUR"), scene.line("unstarted-2", "15.00", "EUR")));
+        succeeded(scene.operators.post(
+                scene.stack.operators().second(),
+                "/batches/" + finishedBatch + "/start",
+                scene.awaitStartBody(finishedBatch)));
+        succeeded(startBatch(halfRunBatch, scene.awaitStartBody(halfRunBatch)));
+        assertThat(scene.awaitBatch(halfRunBatch, "paused").text("pause")).isEqualTo("daily_limit");
+        scene.awaitBatch(finishedBatch, "finished");
+        asOperator("/payments/shop/finished-erased/erase", "{\"reason\":\"the customer has asked\"}");
+    }
+
+    private void loseSomeCalls() {
+        Set<String> troubled =
+                Set.of(scene.payment("reply-lost"), scene.payment("request-lost"), scene.payment("In-Flight"));
+        scene.stripe.beforeRefunding(payment -> {
+            if (troubled.contains(payment)) {
+                cutOff.add(payment);
+            }
+        });
+        scene.stripe.failAtGateway(request -> cutOff.stream().anyMatch(request.toString()::contains));
+        scene.stripe.injectFaults(scene.idAtProvider("reply-lost"), Fault.REPLY_IS_LOST);
+        scene.stripe.injectFaults(scene.idAtProvider("request-lost"), Fault.REQUEST_IS_LOST);
+        succeeded(scene.request("reply-lost", 1_500));
+        succeeded(scene.request("request-lost", 1_500));
+        Set<String> allButOne = new HashSet<>(atUpgrade.keySet());
+        allButOne.remove("In-Flight");
+        Waits.await().untilAsserted(() -> assertThat(atUpgrade).containsAllEntriesOf(states(allButOne)));
+    }
+
+    /** Stripe pays, and the instance dies before the reply. So that refund's run has never waited, and never shown a state. */
+    private void killDuringSend(Instance old) throws ReflectiveOperationException {
+        scene.stripe.observeRequestsAndReplies((request, reply) -> {
+            if (request.body().contains(scene.idAtProvider("In-Flight"))) {
+                old.kill();
+            }
+        });
+        assertThat(oldClient.request("In-Flight", 1_500)).startsWith("Accepted");
+        Waits.await().until(() -> old.process().isEmpty());
+    }
+
+    // The guide
+
+    private void correctSettings() throws IOException, InterruptedException {
+        String trial = Guide.block("upgrade", TRY_SETTINGS);
+        assertThat(scene.run(trial)).contains("exit status 2", "refunds.sweep-every", "refunds.admission-timeout");
+        scene.settings.put("REFUNDS_SWEEP_EVERY", "1s");
+        scene.settings.put("REFUNDS_ADMISSION_TIMEOUT", scene.settings.remove("REFUNDS_ADMISSION_TIMEOT"));
+        assertThat(scene.run(trial)).contains("exit status 3", "Run the command migrate");
+    }
+
+    private void migrateAndStart() throws IOException, InterruptedException {
+        Waits.await()
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> query(
+                                "SELECT instance, at FROM heartbeats WHERE at > UTC_TIMESTAMP() - INTERVAL 30 SECOND")
+                        .isEmpty());
+        scene.asMigrationUser().run(Guide.block("upgrade", "jar migrate"));
+        assertThat(scene.run(Guide.block("upgrade", "jar verify")))
                 .contains("our records are consistent", "open cases: 0");
-        assertThat(scene.query("SELECT COUNT(*) FROM refund_transitions WHERE to_state = 'manual_review'"))
-                .isEqualTo("0");
-        assertThat(Files.readAllLines(log).stream().anyMatch(line -> line.contains("did not claim it and is replaced")))
-                .as("a run of the other build was replaced")
-                .isTrue();
-        System.out.println(requested.size() + " refunds were requested during the upgrade and the way back");
+
+        scene.stripe.beforeRefunding(payment -> {});
+        cutOff.clear();
+        // Room for the rest of the half-run batch.
+        scene.settings.put("REFUNDS_CALLERS_SHOP_LIMITS_GBP", "18000");
+        Instance upgraded = scene.serve(NEW);
+        int managementPort = URI.create(upgraded.managementUrl()).getPort();
+        scene.run(Guide.block("upgrade", "readiness").replace("8081", "" + managementPort));
+        assertThat(scene.run(Guide.block("upgrade", TRY_SETTINGS).replace(NEW, OLD)))
+                .contains("exit status 3", "the schema is not the one that this version knows");
     }
 
-    private void replaceInTurn(String jar) throws IOException, InterruptedException {
-        replace(0, jar);
-        String since = scene.query("SELECT CAST(UTC_TIMESTAMP(6) AS CHAR)");
-        for (Instance instance : instances) {
-            String claims = "SELECT COUNT(*) FROM refund_attempts WHERE kind = 'send' AND claimed_at > '" + since
-                    + "' AND worker LIKE '" + instance.process().orElseThrow().pid() + "@%'";
-            scene.await("a send by each build", () -> !scene.query(claims).equals("0"));
+    // The new version
+
+    private void openEveryPage() {
+        DeskClient desk = logIn();
+        for (String key : query(STATES).keySet()) {
+            succeeded(scene.shop.get("/v1/refunds/" + key + "/history"));
+            assertThat(desk.open("/desk/refund?caller=shop&key=" + key).text()).contains(key);
         }
-        replace(1, jar);
-    }
-
-    private void replace(int number, String jar) throws IOException, InterruptedException {
-        Instance before = instances.get(number);
-        int managementPort = URI.create(before.managementUrl()).getPort();
-        before.stop();
-        instances.set(number, start(jar, URI.create(before.url()).getPort(), managementPort));
-        guide.run(Guide.block("upgrade", "readiness").replace("8081", "" + managementPort));
-    }
-
-    private Instance start(String jar, int port, int managementPort) {
-        Map<String, String> variables = new HashMap<>(scene.stack.applicationVariables());
-        variables.put("SERVER_PORT", "" + port);
-        variables.put("MANAGEMENT_SERVER_PORT", "" + managementPort);
-        List<String> arguments = List.of("-jar", "" + Jars.unpack(folder.resolve(jar), folder), "serve");
-        var instance =
-                new Instance(PROGRESS, new Instance.LaunchSpec(jar, arguments, variables, port, managementPort, log));
-        instance.start();
-        return instance;
-    }
-
-    // Refunds
-
-    /** Their workflow runs stay open until {@link #complete}. */
-    private List<String> pendingAtStripe(String prefix) {
-        List<String> names = scene.payments(prefix, 3);
-        for (String name : names) {
-            scene.stripe.setInitialStatus("pi_" + name, "pending");
-            scene.request(scene.http, name);
-            scene.await(
-                    "the send of " + name,
-                    () -> !scene.stripe.paidOrPendingAmounts("pi_" + name).isEmpty());
+        for (String batch : List.of(finishedBatch, halfRunBatch, unstartedBatch)) {
+            assertThat(desk.open("/desk/batch?id=" + batch).text()).contains("shop");
         }
-        return names;
+        assertThat(desk.open("/desk").text()).contains("Captured-Less");
     }
 
-    private void complete(List<String> pending) {
-        pending.forEach(name -> scene.stripe.setStatusOfAllRefunds("pi_" + name, "succeeded"));
-        scene.awaitState(pending, "succeeded");
+    private void goOnWithTheOtherRefunds(String oldStart) {
+        scene.forgetDeliveredWebhooks();
+        scene.pauseSends("adyen", false);
+        scene.stripe.failAllRefunds(scene.idAtProvider("returns-later"));
+        scene.stripe.setStatusOfAllRefunds(scene.idAtProvider("pending"), "succeeded");
+        scene.stripe.dispute(scene.idAtProvider("Disputed"), "won");
+        scene.adyen.topUp(scene.idAtProvider("adyen-low-balance"));
+        asOperator("/low-balances/adyen/topped-up", "{\"reason\":\"a transfer\"}");
+        scene.decide("/refunds/shop/Captured-Less", "confirm_nothing_moved", "");
+        String suspect = "/refunds/shop/in-dashboard";
+        scene.decide(
+                suspect,
+                "already_paid",
+                ",\"outflow\":" + scene.operators.get(suspect).body().requiredAt("/suspects/0/id"));
+        // The dispatcher may replace the run during the call.
+        Waits.await().ignoreExceptionsInstanceOf(NoAnswerException.class).until(() -> {
+            newClient().cancel("cancelled-later");
+            return true;
+        });
+        String newStart = scene.awaitStartBody(unstartedBatch);
+        assertThat(startBatch(unstartedBatch, oldStart).status()).isEqualTo(409);
+        succeeded(startBatch(unstartedBatch, newStart));
     }
 
-    private RefundClient client(Instance instance) {
-        return new HttpRefundClient(
-                URI.create(instance.url()),
-                scene.stack.caller().caller(),
-                scene.stack.caller().secret(),
-                Duration.ofSeconds(3),
-                HttpClient.newHttpClient());
+    private void awaitEnds() {
+        Waits.await()
+                .pollInterval(Duration.ofSeconds(1))
+                .atMost(Duration.ofMinutes(4))
+                .untilAsserted(() -> {
+                    scene.deliverWebhooks();
+                    assertThat(ends()).isEqualTo(atEnd);
+                });
+        scene.awaitBatch(halfRunBatch, "finished");
+        scene.awaitBatch(unstartedBatch, "finished");
     }
 
-    /** Each try goes to the other instance, as through a load balancer. Stripe's reply to every third refund is lost. */
-    private List<String> requestRefunds(List<RefundClient> clients) {
-        List<String> names = new ArrayList<>();
-        var tries = new AtomicInteger();
-        while (!callerStops) {
-            String name = "load" + names.size();
-            scene.stripe.capture("pi_" + name, 3 * AMOUNT, "eur");
-            if (names.size() % 3 == 0) {
-                scene.stripe.injectFaults("pi_" + name, Fault.REPLY_IS_LOST);
-            }
-            scene.await("the acceptance of " + name, () -> {
-                RefundClient client = clients.get(tries.getAndIncrement() % clients.size());
-                // Without its amount, so that the registration reads the payment too.
-                client.register(new NewPayment(name, "stripe", "pi_" + name, null));
-                Acceptance answer = client.request(new NewRefund(name, name, new Money(AMOUNT, "EUR")));
-                return answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted;
-            });
-            names.add(name);
-            FailoverScene.pause();
+    private void assertNoRunStaysOpen() {
+        Waits.await()
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(scene.temporal
+                                .listExecutions("WorkflowType='RefundWorkflow' AND ExecutionStatus='Running'")
+                                .map(run -> run.getExecution().getWorkflowId()))
+                        .isEmpty());
+    }
+
+    /** A single refund is an item, and a batch is one item for all its lines. */
+    private void assertThatUnpaidOperatorRequestsAreInTheInbox() {
+        assertThat(query("SELECT operation_key, state FROM refund_jobs WHERE waits_for = 'unpaid'"))
+                .containsOnlyKeys("operators-declined");
+        Waits.await()
+                .untilAsserted(
+                        () -> assertThat(query("SELECT id, unhandled_lines FROM batches WHERE unhandled_lines > 0"))
+                                .isEqualTo(Map.of(finishedBatch, "1")));
+    }
+
+    private void assertThatTheShopHearsOfAll(Map<String, String> oldEvents) {
+        scene.isReceiverUp = true;
+        Waits.await().pollInterval(Duration.ofSeconds(1)).untilAsserted(() -> {
+            // The next tries are minutes away. By id, because an UPDATE through the index of due times can deadlock
+            // with the relay.
+            query("SELECT id, type FROM outbox_events WHERE next_try_at > UTC_TIMESTAMP(6)")
+                    .keySet()
+                    .forEach(id -> scene.sql
+                            .sql(
+                                    "UPDATE outbox_events SET next_try_at = UTC_TIMESTAMP(6) WHERE id = ? AND next_try_at IS NOT NULL")
+                            .param(id)
+                            .update());
+            assertThat(scene.receivedEvents.keySet()).containsAll(oldEvents.keySet());
+        });
+        JsonMapper json = JsonMapper.shared();
+        oldEvents.forEach((id, payload) -> assertThat(
+                        json.readTree(scene.receivedEvents.get(id)).required("data"))
+                .isEqualTo(json.readTree(payload)));
+        OutcomePage feed = newClient().outcomes(newClient().outcomes(null).nextCursor());
+        assertThat(feed.refunds())
+                .extracting(refund -> refund.request().key())
+                .contains("paid", "declined", "cancelled");
+    }
+
+    private void assertThatOldKeysAreTaken(JsonNode refunds) throws ReflectiveOperationException {
+        for (JsonNode refund : refunds) {
+            assertThat(repeat(refund, 1).brief()).as("%s", refund).isEqualTo("422 operation_key_conflict");
         }
-        return names;
+        assertThat(newClient().request(new NewRefund("Paid-by-Temporal", "Paid-by-Temporal", new Money(1_500, "EUR"))))
+                .isInstanceOf(Acceptance.AlreadyAccepted.class);
+        assertThat(oldClient.request("paid", 1_500)).startsWith("AlreadyAccepted");
+        assertThatThrownBy(() -> oldClient.request("Paid-by-Temporal", 1_500))
+                .hasStackTraceContaining("NoAnswerException")
+                .hasStackTraceContaining("workflow_id_invalid");
+
+        String sortedAnew = scene.upload(finishedFile.reversed());
+        scene.awaitBatch(sortedAnew, "checked");
+        assertThat(scene.shop.get("/v1/batches/" + sortedAnew + "/lines").body().required("items"))
+                .extracting(line -> line.path("verdict").asString() + " "
+                        + line.path("code").asString(""))
+                .containsExactly("refused key_ended_unpaid", "known ", "known ", "known ");
     }
 
-    // The second build
+    // Either version
 
-    /** Adds files to a copy of the jar. Its folder of classes comes before its libraries on the class path. */
-    private void buildNewVersion() throws IOException {
-        Path compiled = compileWorkflowWithAnotherStep();
-        try (FileSystem jar = FileSystems.newFileSystem(Files.copy(folder.resolve(OLD), folder.resolve(NEW)));
-                Stream<Path> classes = Files.list(compiled)) {
-            Path migrations = Files.createDirectories(jar.getPath("BOOT-INF/classes/db/migration"));
-            Files.writeString(migrations.resolve("V2.1__add_columns.sql"), addColumnToEveryTable());
-            Path workflow = Files.createDirectories(jar.getPath("BOOT-INF/classes/dev/refundfence/workflow"));
-            for (Path file : classes.toList()) {
-                Files.copy(file, workflow.resolve("" + file.getFileName()));
-            }
+    private void payAndRequest(String key) {
+        scene.payment(key);
+        succeeded(scene.request(key, 1_500));
+    }
+
+    private void asOperator(String path, String body) {
+        succeeded(scene.operators.post(scene.stack.operators().first(), path, body));
+    }
+
+    private Response startBatch(String id, String body) {
+        return scene.shop.post("/v1/batches/" + id + "/start", null, body);
+    }
+
+    private DeskClient logIn() {
+        var login = scene.stack.operators().first();
+        return DeskClient.logIn(scene.stack.applicationUrl(), login.name(), login.secret());
+    }
+
+    private RefundClient newClient() {
+        return new TemporalRefundClient(scene.temporal, scene.shop.caller(), scene.shop.secret());
+    }
+
+    /** By key, the parts of the answer to a repeated request that do not depend on the refund's progress. */
+    private Map<String, String> repeatRequests(JsonNode refunds) {
+        Map<String, String> answers = new TreeMap<>();
+        for (JsonNode refund : refunds) {
+            Response answer = repeat(refund, 0);
+            List<String> parts = new ArrayList<>(List.of("" + answer.status()));
+            List.of("code", "replayed", "amount_minor", "provider_key", "created_at", "reason", "metadata", "batch_id")
+                    .forEach(field -> parts.add("" + answer.body().path(field)));
+            answers.put(refund.required("operation_key").asString(), String.join(" ", parts));
         }
+        return answers;
     }
 
-    private String addColumnToEveryTable() {
-        String tables = database.executeSql(
-                "SET group_concat_max_len = 100000",
-                "SELECT GROUP_CONCAT(table_name) FROM information_schema.tables WHERE table_schema = 'refunds'"
-                        + " AND table_type = 'BASE TABLE' AND table_name <> 'flyway_schema_history'");
-        return Stream.of(tables.split(",", -1))
-                .map(table -> "ALTER TABLE " + table + " ADD COLUMN added_later INT NOT NULL DEFAULT 0;\n")
-                .collect(Collectors.joining());
+    private Response repeat(JsonNode refund, long moreMinor) {
+        return scene.shop.post(
+                "/v1/refunds",
+                refund.required("operation_key").asString(),
+                IntakeClient.refundBody(
+                        refund.required("payment_id").asString(),
+                        refund.required("amount_minor").asLong() + moreMinor,
+                        refund.required("currency").asString()));
     }
 
-    /** Returns the folder of the class files. */
-    private Path compileWorkflowWithAnotherStep() throws IOException {
-        String source = Files.readString(
-                Folders.home().resolve("workflows/src/main/java/dev/refundfence/workflow/RefundWorkflowImpl.java"));
-        String run = "public RefundResult run(RefundRequest request) {";
-        assertThat(source).containsOnlyOnce(run);
-        Path changed = Files.writeString(
-                folder.resolve("RefundWorkflowImpl.java"),
-                source.replace(run, run + " Workflow.sideEffect(Boolean.class, () -> true);"));
-        int status = ToolProvider.getSystemJavaCompiler()
-                .run(null, null, null, "-proc:none", "-d", "" + folder.resolve("classes"), "" + changed);
-        assertThat(status).isZero();
-        return folder.resolve("classes/dev/refundfence/workflow");
+    private Map<String, JsonNode> readClosedRefunds() {
+        Map<String, JsonNode> documents = new TreeMap<>();
+        for (String key : query("SELECT operation_key, state FROM refund_jobs WHERE closed_at IS NOT NULL")
+                .keySet()) {
+            var document =
+                    (ObjectNode) succeeded(scene.shop.get("/v1/refunds/" + key)).body();
+            documents.put(key, document.without("workflow_id"));
+        }
+        return documents;
+    }
+
+    private static List<String> values(Response page, String field) {
+        return succeeded(page).body().required("items").findValuesAsString(field);
+    }
+
+    private void awaitAsAtUpgrade(String... keys) {
+        Waits.await().untilAsserted(() -> {
+            scene.deliverWebhooks();
+            assertThat(atUpgrade).containsAllEntriesOf(states(Set.of(keys)));
+        });
+    }
+
+    private Map<String, String> states(Set<String> keys) {
+        Map<String, String> stored = query(STATES);
+        Map<String, String> states = new TreeMap<>();
+        keys.forEach(key -> states.put(key, stored.getOrDefault(key, "none")));
+        return states;
+    }
+
+    /** Of every stored refund. */
+    private Map<String, String> ends() {
+        Map<String, String> ends = query(STATES);
+        ends.replaceAll(
+                (key, state) -> state + " " + scene.providerOf(key).paidOrPendingAmounts(scene.idAtProvider(key)));
+        return ends;
+    }
+
+    /** The second column by the first. */
+    private Map<String, String> query(String sql) {
+        Map<String, String> rows = new TreeMap<>();
+        scene.sql.sql(sql).query(row -> {
+            rows.put(row.getString(1), row.getString(2));
+        });
+        return rows;
+    }
+
+    private static Map<String, String> column(int number) {
+        Map<String, String> cells = new TreeMap<>();
+        REFUNDS.lines().map(row -> row.split(" *\\| ", -1)).forEach(row -> cells.put(row[0], row[number]));
+        return cells;
     }
 }

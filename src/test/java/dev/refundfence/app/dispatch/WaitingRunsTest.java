@@ -63,7 +63,7 @@ class WaitingRunsTest {
     void a_run_that_shows_an_ended_hold_is_woken_on_the_second_page_too_but_not_just_after_a_change() {
         jobs.forEach(job -> scene.change(job, "updated_at = updated_at + INTERVAL 1 DAY, next_run_at = '2020-01-01'"));
         jobs.forEach(this::startRunThatShowsAHold);
-        Waits.await().until(() -> jobs.stream().allMatch(this::isListed));
+        Waits.await().until(() -> jobs.stream().map(this::id).allMatch(this::isListed));
 
         refreshAllPages();
         assertThat(jobs).noneMatch(this::wasWoken);
@@ -71,6 +71,21 @@ class WaitingRunsTest {
         jobs.forEach(job -> scene.change(job, "updated_at = '2020-01-01'"));
         refreshAllPages();
         assertThat(jobs).allMatch(this::wasWoken);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_run_that_has_not_waited_yet_is_ended_only_if_it_has_an_id_of_the_first_version() {
+        String oldId = id(jobs.getFirst()) + "~7";
+        List<String> ids = List.of(id(jobs.getFirst()), id(jobs.getLast()), oldId);
+        ids.forEach(id -> startRun(id, SearchAttributes.newBuilder().set(RefundSearchAttributes.STATE, "unaccepted")));
+        Waits.await().until(() -> ids.stream().allMatch(this::isListed));
+
+        refreshAllPages();
+
+        assertThat(temporal.client().newUntypedWorkflowStub(oldId).describe().getCloseTime())
+                .isNotNull();
+        assertThat(jobs).allMatch(job -> run(job).describe().getCloseTime() == null && !wasWoken(job));
     }
 
     // Other tests may have left runs, each of which takes a page. Some more pages do no harm.
@@ -88,20 +103,25 @@ class WaitingRunsTest {
     }
 
     private void startRunThatShowsAHold(long job) {
-        WorkflowOptions options = WorkflowOptions.newBuilder()
-                .setWorkflowId(id(job))
-                .setTaskQueue("without-workers")
-                .setTypedSearchAttributes(SearchAttributes.newBuilder()
+        startRun(
+                id(job),
+                SearchAttributes.newBuilder()
                         .set(RefundSearchAttributes.STATE, "ready")
-                        .set(RefundSearchAttributes.WAITS_FOR, "held_approval")
-                        .build())
+                        .set(RefundSearchAttributes.WAITS_FOR, "held_approval"));
+    }
+
+    private void startRun(String id, SearchAttributes.Builder shown) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setWorkflowId(id)
+                .setTaskQueue("without-workers")
+                .setTypedSearchAttributes(shown.build())
                 .build();
         temporal.client().newUntypedWorkflowStub("RefundWorkflow", options).start();
     }
 
-    private boolean isListed(long job) {
+    private boolean isListed(String id) {
         return temporal.client()
-                .listExecutions("WorkflowId='" + id(job) + "'")
+                .listExecutions("WorkflowId='" + id + "'")
                 .findAny()
                 .isPresent();
     }

@@ -1,6 +1,6 @@
 package dev.refundfence.engine.books;
 
-import static dev.refundfence.engine.schema.Tables.CASES;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
@@ -13,12 +13,14 @@ public final class CaseUpgrade {
 
     /**
      * Restates the stored cases by this version's rules, which may group or digest the same facts differently. A case keeps its age,
-     * and stays accepted if all that it replaces were. Idempotent; one transaction for each payment with a case.
+     * and stays accepted if all that it replaces were. Idempotent; one transaction for each payment that is not
+     * plain. That includes those in which only the new rules find a case.
      */
     public static void restateAll(Transactions transactions) {
         transactions
-                .read(sql -> sql.selectDistinct(CASES.CALLER, CASES.PAYMENT_ID)
-                        .from(CASES)
+                .read(sql -> sql.select(PAYMENTS.CALLER, PAYMENTS.PAYMENT_ID)
+                        .from(PAYMENTS)
+                        .where(PAYMENTS.PLAIN.isFalse())
                         .fetch())
                 .forEach(payment -> transactions.writeHousekeeping(
                         sql -> restate(LockedPayment.lockExisting(sql, payment.value1(), payment.value2()))));

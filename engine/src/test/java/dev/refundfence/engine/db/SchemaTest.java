@@ -178,11 +178,13 @@ class SchemaTest {
         try (StoreFixture old = StoreFixture.on(DatabaseServer.shared())) {
             long callers = old.closedAsFailed().jobId();
             long operators = old.closedAsFailed().jobId();
+            long single = old.closedAsFailed().jobId();
             long cancelled = cancelledOperatorsRefund(old, "NULL");
             long rejected = cancelledOperatorsRefund(old, "'rejected'");
             Fence answered = old.sending();
             old.answered(answered, NextAction.SEND, StoreFixture.succeeded(answered));
-            old.asOwner("UPDATE refund_jobs SET requested_by = 'ann' WHERE id = " + operators);
+            old.asOwner(
+                    "UPDATE refund_jobs SET requested_by = 'ann' WHERE id IN (%d, %d)".formatted(operators, single));
             old.asOwner("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + answered.jobId());
             old.asOwner(
                     "ALTER TABLE provider_controls DROP COLUMN slowed_until, DROP COLUMN breaker_opened_at,"
@@ -237,7 +239,10 @@ class SchemaTest {
             old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");
             assertThat(Schema.migrate(owner, null, List.of())).isTrue();
 
-            assertThat(old.rows.job(operators).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
+            assertThat(old.rows.job(single).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
+            assertThat(old.rows.job(operators).getWaitsFor())
+                    .as("a batch's line")
+                    .isNull();
             assertThat(old.rows.job(callers).getWaitsFor()).isNull();
             assertThat(old.rows.job(cancelled).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
             assertThat(old.rows.job(rejected).getWaitsFor()).isNull();

@@ -423,6 +423,17 @@ class SameDebtTest extends ReadablePayment {
     }
 
     @Test
+    void an_upgrade_opens_a_case_that_only_the_new_rules_find() {
+        turn(books.accept(3_000));
+        refundInDashboard();
+        store.asOwner("DELETE FROM cases WHERE payment_id = '" + provider.name + "'");
+
+        CaseUpgrade.restateAll(store.transactions);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @Test
     void a_false_line_about_another_refund_reopens_no_accepted_case() {
         long other = books.accept(1_000);
         turn(other);
