@@ -46,6 +46,13 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
     }
 
+    /** Whether a send has been waiting for its reply for over a second. */
+    boolean isWaitingForSlowReply() {
+        return count("refund_attempts WHERE kind = 'send' AND outcome IS NULL AND ended_at IS NULL"
+                        + " AND called_at < UTC_TIMESTAMP(6) - INTERVAL 1 SECOND")
+                > 0;
+    }
+
     /** Counts the audit log's entries for each action, ordered by the action's first occurrence. */
     Map<String, Long> countOperatorActions() {
         return queryCounts("SELECT action, COUNT(*) FROM operator_actions GROUP BY action ORDER BY MIN(id)");

@@ -31,6 +31,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
     private static final Duration TIME_LIMIT = Duration.ofMinutes(5);
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    private static final Duration KILL_POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration SLOW_REPLY_TIMEOUT = Duration.ofSeconds(20);
 
     /**
      * Runs the demo, and returns whether the requested, paid and booked refunds agree and none is unfinished.
@@ -63,7 +65,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 Locale.ROOT,
                 "It asks for %d refunds, at a provider that fails on purpose.%s%n",
                 requests.size(),
-                kill ? " Half way, the application is killed." : "");
+                kill ? " Half way, the application is killed during a call." : "");
         List<FaultScenario> scenarios = plan.apply(payments);
         provider.setFaultScenarios(scenarios);
 
@@ -145,7 +147,16 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
+    /** Kills the application while it waits for a slow reply, if one comes before all refunds have ended. */
     private void killAndRestart() {
+        long deadline = System.nanoTime() + SLOW_REPLY_TIMEOUT.toNanos();
+        try (ApplicationTables tables = new ApplicationTables(stack.applicationSchema())) {
+            while (!tables.isWaitingForSlowReply()
+                    && Report.countUnfinished(tables.countRefundsByState()) > 0
+                    && System.nanoTime() < deadline) {
+                LockSupport.parkNanos(KILL_POLL_INTERVAL.toNanos());
+            }
+        }
         stack.application().kill();
         stack.application().start();
     }
@@ -207,13 +218,12 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
             printRow(
                     1,
                     "kill of the application",
-                    tables.countCallsWithoutResult()
-                            + " calls that it had begun have no stored reply, and were looked up");
+                    "calls that lost their reply by it, and were looked up: " + tables.countCallsWithoutResult());
         }
         Map<String, Long> calls = tables.countProviderCallsByKind();
         out.printf(
                 Locale.ROOT,
-                "The provider was called for %d sends and %d look-ups.%n",
+                "The provider was called for %d sends and %d look-ups. One refund can meet several faults.%n",
                 calls.getOrDefault("send", 0L),
                 calls.getOrDefault("reconcile", 0L));
     }

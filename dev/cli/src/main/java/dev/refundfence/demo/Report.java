@@ -62,7 +62,8 @@ record Report(
     }
 
     void print(PrintStream out) {
-        out.printf("%nThree independent records must agree. Each sum has its number of refunds in brackets.%n");
+        out.printf("%nThree independent records must agree: asked for = paid + came back, and paid = booked.%n");
+        out.println("Each sum has its number of refunds in brackets.");
         out.printf(ROW_FORMAT, "", "asked for", "paid by the provider", "came back", "booked by us");
         for (String currency : new TreeSet<>(currencyByPayment.values())) {
             out.printf(
