@@ -106,6 +106,10 @@ CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
 
 /* [jooq ignore start] */
 -- A preview of 0.1.0 has not compared its own lines, so a batch that has not started is checked anew.
+-- Its fingerprints leave out reason and metadata, and would make two seats of one order look like one line twice.
+UPDATE batch_lines l JOIN batches b ON b.id = l.batch_id
+SET l.fingerprint = LEFT(SHA2(l.request, 256), 32)
+WHERE b.state IN ('checking', 'checked') AND l.request IS NOT NULL;
 DELETE v FROM batch_verdicts v JOIN batches b ON b.id = v.batch_id WHERE b.state IN ('checking', 'checked');
 UPDATE batches SET state = 'checking', checked_lines = 0, totals = '[]', digest = NULL, changed_at = UTC_TIMESTAMP(6)
 WHERE state IN ('checking', 'checked');

@@ -368,8 +368,8 @@ class UpgradeIT {
 
         scene.stripe.beforeRefunding(payment -> {});
         cutOff.clear();
-        // Room for the rest of the half-run batch.
-        scene.settings.put("REFUNDS_CALLERS_SHOP_LIMITS_GBP", "18000");
+        // Room for the rest of the half-run batch, which may use nine tenths of the limit.
+        scene.settings.put("REFUNDS_CALLERS_SHOP_LIMITS_GBP", "20000");
         Instance upgraded = scene.serve(NEW);
         int managementPort = URI.create(upgraded.managementUrl()).getPort();
         scene.run(Guide.block("upgrade", "readiness").replace("8081", "" + managementPort));

@@ -48,6 +48,7 @@ class CallerAccessTest {
             GET /desk/refund?caller=shop&key=$review
             GET /desk/refund?caller=outlet&caller=shop&key=$review
             GET /desk/refund/news?caller=shop&key=$review&seen=2020-01-01T00:00:00Z
+            POST /desk/refund/cancel caller=shop&key=$asked
             POST /desk/decide caller=shop&key=$review&seen=2020-01-01T00:00:00Z&resolution=look_up_again&version=$version&evidence=e&reason=r
             POST /desk/approve id=$proposal&effect=$effect&back=/desk
             POST /desk/reject id=$proposal&rejection=r&back=/desk

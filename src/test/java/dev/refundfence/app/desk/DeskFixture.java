@@ -22,6 +22,7 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
@@ -130,6 +131,7 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
         beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
+        beans.registerBean(Cancellations.class, () -> store.cancels);
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         beans.registerBean(

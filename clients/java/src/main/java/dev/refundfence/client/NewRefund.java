@@ -147,7 +147,7 @@ public record NewRefund(
 
     /**
      * A copy that is marked as one of many, such as the 10,000 tickets of a cancelled festival. When the provider's rate limit is
-     * used up, single refunds overtake bulk refunds. Nothing else differs.
+     * used up, single refunds overtake bulk refunds. Bulk refunds may use only nine tenths of your daily limit.
      */
     public NewRefund asBulk() {
         return new NewRefund(

@@ -253,7 +253,7 @@ public final class LockedPayment {
         Payment moved = new Payment(caller, was.paymentId(), was.providerRef(), was.captured(), was.seller());
         PaymentsRecord before = row();
         List<Instant> unpaidRequests = Stream.concat(
-                        Stream.ofNullable(row.getFirstRefusedAt()),
+                        Stream.of(row.getCreatedAt(), row.getFirstRefusedAt()).filter(Objects::nonNull),
                         allBooks().refunds().stream().map(PaymentBooks.Refund::requestedAt))
                 .toList();
         row.setReadDueAt(null);
@@ -267,8 +267,9 @@ public final class LockedPayment {
             leftEarlier.replaceRegistration(moved);
         }
         LockedPayment target = lockExisting(sql, caller.value(), was.paymentId());
-        // Example: a request for 30.00 was rejected here, and staff paid the 30.00 in the provider's dashboard. The
-        // other caller's request for 30.00 must still be checked as a possible double payment.
+        // The other caller may have been refused at any time since the registration, which nothing has recorded. If
+        // staff paid 25.00 in the provider's dashboard meanwhile, that caller's request for 30.00 must be checked as a
+        // possible double payment.
         unpaidRequests.forEach(target::recordRefusalOfRequestMadeAt);
         target.setMarkedDisputed(before.getMarkedDisputed());
         // A read that began before the move finds the new row by the provider's id, and must not count as current.

@@ -25,6 +25,8 @@ public final class OperatorActions {
         REQUEST_REFUND,
         /** An operator requested a refund that needed no second operator. */
         REFUND_ALONE,
+        /** An operator cancelled an unsent refund that an operator had requested. */
+        CANCEL_REFUND,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,
         /** An operator found a payment at its provider, and registered it for a caller. */

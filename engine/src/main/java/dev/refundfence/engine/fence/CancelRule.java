@@ -86,7 +86,11 @@ public final class CancelRule {
     /** Closes the refund as cancelled. Check {@link #canCancel} or {@link #canCallerCancel} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
-        String actor = isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller();
+        cancel(refund, isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller());
+    }
+
+    /** Like the other {@code cancel}. The refund's history names {@code actor} as the one who has cancelled it. */
+    public static void cancel(LockedRefund refund, String actor) {
         if (refund.state() == RefundState.MANUAL_REVIEW) {
             refund.sql
                     .update(REVIEW_RESOLUTIONS)

@@ -1,6 +1,10 @@
 package dev.refundfence.engine.intake;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.OperatorActions.Action;
+import dev.refundfence.engine.db.OperatorActions.ActionTarget;
+import dev.refundfence.engine.db.OperatorActions.Kind;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.LockedRefund;
@@ -16,6 +20,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** Cancels refunds that cannot have been paid. Thread-safe. */
 public final class Cancellations {
@@ -30,21 +35,40 @@ public final class Cancellations {
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
-            if (refund == null) {
+            return refund == null ? TransactionResult.rollBack(new NotFound()) : cancel(refund, CancelRule::cancel);
+        });
+    }
+
+    /**
+     * Like {@link #cancel}, for an operator, and with an entry in the audit log. Finds only a single refund that an operator has
+     * requested, because a caller must be able to rely on its own.
+     */
+    public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
+        return transactions.run(sql -> {
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null || refund.row().getRequestedBy() == null || refund.row().getBatchId() != null) {
                 return TransactionResult.rollBack(new NotFound());
             }
-            if (!CancelRule.canCallerCancel(refund)) {
-                CancelAnswer answer = answerWhenNotCancellable(refund);
-                // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we
-                // remember in order to notice when a failover loses the commit. If the first cancel's COMMIT went
-                // unanswered, its counter was not remembered, so the repeat's counter must protect the cancel.
-                return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
-                        ? TransactionResult.commit(answer)
-                        : TransactionResult.rollBack(answer);
+            if (!refund.state().isClosed()) {
+                OperatorActions.record(
+                        sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
-            CancelRule.cancel(refund);
-            return TransactionResult.commit(new Cancelled(refund.status()));
+            return cancel(refund, unsent -> CancelRule.cancel(unsent, operator));
         });
+    }
+
+    private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, Consumer<LockedRefund> close) {
+        if (!CancelRule.canCallerCancel(refund)) {
+            CancelAnswer answer = answerWhenNotCancellable(refund);
+            // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we remember in
+            // order to notice when a failover loses the commit. If the first cancel's COMMIT went unanswered, its
+            // counter was not remembered, so the repeat's counter must protect the cancel.
+            return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
+                    ? TransactionResult.commit(answer)
+                    : TransactionResult.rollBack(answer);
+        }
+        close.accept(refund);
+        return TransactionResult.commit(new Cancelled(refund.status()));
     }
 
     private static CancelAnswer answerWhenNotCancellable(LockedRefund refund) {

@@ -557,7 +557,7 @@ public final class RefundIntake {
         boolean isAlone = operator != null
                 && batch == null
                 && refusal == null
-                && knowsOtherMoney(request, payment.row())
+                && knowsOtherMoney(request, payment)
                 && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
         if (operator != null && batch == null) {
             OperatorActions.record(
@@ -617,17 +617,19 @@ public final class RefundIntake {
     /**
      * Whether the requester knows what else has left the payment, which an approver would be shown. For example, a script that asks for
      * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver. Nor does a balance of zero tell what
-     * else was asked for, as when a dispute has taken all of the payment.
+     * else was asked for, as when a dispute has taken all of the payment. And nobody knows it while a refund is in review: if 30.00 are
+     * stuck there and the customer calls, another 35.00 may pay the same debt.
      */
-    private static boolean knowsOtherMoney(ValidRefundRequest request, PaymentsRecord payment) {
-        long refundableMinor = StoredPayment.of(payment).refundableMinor();
+    private static boolean knowsOtherMoney(ValidRefundRequest request, LockedPayment payment) {
+        long refundableMinor = StoredPayment.of(payment.row()).refundableMinor();
         return request.amount().minor() <= refundableMinor
-                && (request.seenRefundableMinor() != null || refundableMinor == payment.getCapturedMinor());
+                && (request.seenRefundableMinor() != null || refundableMinor == payment.row().getCapturedMinor())
+                && payment.allBooks().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
     }
 
     /**
      * Stores the refund like a line of an approved batch. So a later correction of its payment voids this approval too, and the check
-     * before its send stops it for any refund that the operator has not seen.
+     * before its send stops it for any refund that is accepted later.
      */
     private static void setApprovedByRequester(RefundJobsRecord row, LockedPayment payment, @Nullable String operator) {
         row.setRequestedBy(operator);

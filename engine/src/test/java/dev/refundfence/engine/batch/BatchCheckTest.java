@@ -440,7 +440,7 @@ class BatchCheckTest {
     @Test
     void a_dispute_since_the_check_holds_the_line() {
         String payment = shop.store.payment();
-        long id = shop.approved(List.of(line("line", payment, 2_000L)));
+        shop.approved(List.of(line("line", payment, 2_000L)));
         shop.store.disputes.setDisputed(SHOP, payment, true);
         shop.store.disputes.storeChargeback(
                 LEDGER,

@@ -205,6 +205,25 @@ class ActingAloneTest {
     }
 
     @Test
+    void a_transfer_that_waits_for_its_approval_cannot_be_confirmed_alone() {
+        resolutions.propose(transfer(payment, 2_000), DecisionMode.SINGLE_WITH_APPROVAL);
+        long transfer = desk.standing(payment).outflows().getLast().id();
+
+        assertThat(decide(desk.proposal(payment, Resolution.CONFIRM_OUTFLOW, ProposalDetails.ofOutflow(transfer))))
+                .isEqualTo(WAITS);
+    }
+
+    @Test
+    void nobody_refunds_alone_beside_a_refund_in_review_which_may_have_paid_the_same_debt() {
+        long stuck = desk.inReview(payment);
+        assertThat(refund(payment, 1_700)).isEqualTo(WAITS);
+
+        decide(desk.proposal(stuck, CONFIRM_NOTHING_MOVED));
+
+        assertThat(refund(payment, 1_600)).isEqualTo(ALONE);
+    }
+
+    @Test
     void two_instances_at_once_share_the_days_sum() {
         refund(store.payment(), 5_000);
         ValidRefundRequest here = seen(payment, 4_000);

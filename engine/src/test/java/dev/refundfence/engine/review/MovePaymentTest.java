@@ -92,7 +92,7 @@ class MovePaymentTest {
     }
 
     @Test
-    void refund_that_comes_before_the_approval_stops_the_move_until_it_is_cancelled_and_is_then_remembered() {
+    void refund_that_comes_before_the_approval_stops_the_move_until_it_is_cancelled() {
         long move = desk.waiting(move());
         long refund = store.accepted(payment);
         assertThat(obstacle(store.approve(move, "bob"))).isEqualTo(Obstacle.NOT_APPLICABLE);
@@ -100,9 +100,19 @@ class MovePaymentTest {
         store.cancels.cancel(store.rows.key(refund));
         desk.apply(move());
 
-        PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
-        assertThat(moved.getFirstRefusedAt()).isEqualTo(store.rows.job(refund).getCreatedAt());
         assertThat(desk.reasons()).isEmpty();
+    }
+
+    @Test
+    void the_other_caller_counts_as_refused_since_the_registration() {
+        var registeredAt = store.transactions
+                .read(sql -> PaymentTables.find(sql, StoreFixture.SHOP.value(), payment))
+                .getCreatedAt();
+
+        desk.apply(move());
+
+        PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
+        assertThat(moved.getFirstRefusedAt()).isEqualTo(registeredAt);
     }
 
     @Test

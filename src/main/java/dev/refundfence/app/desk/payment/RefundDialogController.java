@@ -82,13 +82,12 @@ class RefundDialogController {
         if (result.status().equals("refused")) {
             return askForAmountAgain(page, amount, Message.of(result));
         }
+        var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
                         "confirmation",
                         new Confirmation(caller, id, key, minor, currency, seen, !result.awaitsApproval()))
-                .addObject(
-                        "hasSameAmount",
-                        refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1).stream()
-                                .anyMatch(other -> other.amountMinor() == minor));
+                .addObject("hasOtherRefunds", !others.isEmpty())
+                .addObject("hasSameAmount", others.stream().anyMatch(other -> other.amountMinor() == minor));
     }
 
     /** A refund that was announced as waiting for a second person waits, even if the limits would let it go out by now. */

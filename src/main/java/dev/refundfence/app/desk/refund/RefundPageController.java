@@ -4,7 +4,10 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
+import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.refund.CancelAnswer;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +15,10 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** One refund's page. */
 @Controller
@@ -21,10 +26,12 @@ public class RefundPageController {
 
     private final RefundViewModels views;
     private final RefundPage page;
+    private final Cancellations cancellations;
 
-    RefundPageController(RefundViewModels views, RefundPage page) {
+    RefundPageController(RefundViewModels views, RefundPage page, Cancellations cancellations) {
         this.views = views;
         this.page = page;
+        this.cancellations = cancellations;
     }
 
     /** {@code seen} is the time of the newest timeline event that the user saw before. Later events are marked as new. */
@@ -48,6 +55,20 @@ public class RefundPageController {
         boolean changed = !views.read(caller, key, user).eventsAfter(seen).isEmpty();
         return changeNoticeOrNoContent(
                 changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
+    }
+
+    /** Cancels an unsent refund that an operator has requested, such as 45.00 that should have been 4.50. */
+    @PostMapping("/desk/refund/cancel")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    String cancel(@RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
+        CancelAnswer answer = cancellations.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
+        if (answer instanceof CancelAnswer.Cancelled) {
+            Notice.flashSuccess(redirect, message("refund.was_cancelled"));
+        } else {
+            Notice.flashRefusal(redirect, message("refund.not_cancelled"));
+        }
+        return "redirect:" + user.refundLink(caller, key);
     }
 
     /** Answers a page's polling: 204 if nothing has changed, else a notice with the status that stops the polling. */

@@ -15,6 +15,7 @@ import dev.refundfence.engine.report.RefundDetails.Observation;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
@@ -115,6 +116,17 @@ public record RefundViewModel(
     public boolean needsFollowUp() {
         return inboxItem != null
                 && WaitsFor.followUps().stream().map(WaitsFor::word).toList().contains(inboxItem.reason());
+    }
+
+    /** Whether an operator has requested this single refund, and it waits unsent. One that awaits its approval is rejected instead. */
+    public boolean offersCancel() {
+        Refund refund = details.refund();
+        return details.requestedBy() != null
+                && refund.batchId() == null
+                && RefundState.of(refund.state()) == RefundState.READY
+                && refund.firstSentAt() == null
+                && !details.cancelRequested()
+                && (inboxItem == null || !Reviews.HELD_APPROVAL.equals(inboxItem.reason()));
     }
 
     public boolean waitsForTopUp() {

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RefundDialogTest {
 
     private static final String PATH = "/desk/payment/refund";
+    private static final String CANCEL = "/desk/refund/cancel";
     private static final String AT_ONCE = "It goes out at once";
     private static final String MADE = "The refund is recorded, and needs no second person";
     private static final String WAITS = "It is sent once a second person has approved it";
@@ -61,6 +62,35 @@ class RefundDialogTest {
         assertThat(confirm(dialog, "minor", "10")).contains("No second refund was made");
         assertThat(confirm(otherTab)).contains("balance has changed meanwhile", "Up to €0.60 goes out");
         assertThat(left()).isEqualTo(9_960);
+    }
+
+    @Test
+    void a_mistyped_refund_can_be_cancelled_until_it_is_sent() {
+        Page made = dialog(payment, "0.90").send(PATH, "reason", "ticket 7");
+
+        Page cancelled = made.send(CANCEL);
+
+        assertThat(cancelled.text()).contains("The refund is cancelled").doesNotContain("Cancel this refund");
+        assertThat(left()).isEqualTo(10_000);
+        assertThat(ann.open("/desk/audit?action=cancel_refund").text()).contains("ann Cancelled a refund");
+    }
+
+    @Test
+    void the_desk_cancels_no_refund_of_a_shop() {
+        Page made = dialog(payment, "0.90").send(PATH, "reason", "ticket 7");
+        String shopsKey = desk.store.rows.job(desk.store.accepted(payment)).getOperationKey();
+        long left = left();
+
+        assertThat(made.send(CANCEL, "key", shopsKey).text()).contains("The refund was not cancelled");
+        assertThat(left()).isEqualTo(left);
+    }
+
+    @Test
+    void who_refunds_alone_is_warned_of_other_refunds_whatever_their_amount() {
+        assertThat(dialog(payment, "0.30").text()).doesNotContain("has other refunds");
+        desk.store.accepted(payment);
+
+        assertThat(dialog(payment, "0.30").text()).contains("has other refunds");
     }
 
     @Test

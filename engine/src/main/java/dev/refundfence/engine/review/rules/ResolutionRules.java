@@ -379,6 +379,13 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         PaymentBooks books = facts.books();
         Money named = facts.amountAtStake(details);
         Outflow outflow = facts.outflow(details.outflow());
+        // Such a transfer still needs the check of its payment's id, which only the approval of its own proposal makes.
+        if (resolution == Resolution.CONFIRM_OUTFLOW
+                && outflow != null
+                && outflow.kind() == OutflowKind.TRANSFER
+                && !outflow.isConfirmed()) {
+            return Long.MAX_VALUE;
+        }
         Long paidRefundId = outflow == null ? null : outflow.paysRefundId();
         long touchedMinor = switch (resolution) {
             // The bank may yet take all of the payment, whatever the operator calls lost.
