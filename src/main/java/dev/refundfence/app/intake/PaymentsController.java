@@ -173,9 +173,10 @@ class PaymentsController {
     }
 
     /**
-     * Replaces a registration that was wrong. The provider, the provider's id of the payment, its seller and the currency can change
-     * until a refund is sent. The amount can always change, but not below what was already paid back. Unfinished refunds keep their amounts, so first cancel
-     * any that is wrong too.
+     * Replaces a registration that was wrong. The provider's id of the payment can change until a refund was sent and may have paid,
+     * so a payment whose sends were all refused can still be corrected once those refunds have ended. The provider and the currency can
+     * change until the provider has taken a refund, and the seller until the first send. The amount can always change, but not below
+     * what was already paid back. Unfinished refunds keep their amounts, so first cancel any that is wrong too.
      */
     @PostMapping("/correction")
     @Operation(operationId = "correctPayment", summary = "Correct a payment that was registered wrongly")
