@@ -41,7 +41,7 @@ final class MassDemo {
     private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS =
             Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
 
-    private record BatchProgress(Map<String, Long> outcomes, Map<String, Long> needs_person) {}
+    private record BatchProgress(Map<String, Long> outcomes) {}
 
     private record Batch(
             long id,

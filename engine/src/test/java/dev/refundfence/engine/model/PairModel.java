@@ -1,7 +1,6 @@
 package dev.refundfence.engine.model;
 
 import dev.refundfence.engine.model.PairModel.Pair.Stage;
-import java.util.Locale;
 
 /** Models how two refunds of one payment can interfere: by exceeding its amount, or by booking each other's provider refund. */
 final class PairModel implements Model<PairModel.Pair> {
@@ -188,11 +187,7 @@ final class PairModel implements Model<PairModel.Pair> {
             OPEN,
             SUCCEEDED,
             REFUSED,
-            REVIEW;
-
-            String word() {
-                return name().toLowerCase(Locale.ROOT);
-            }
+            REVIEW
         }
 
         private static final Stage[] STAGES = Stage.values();
