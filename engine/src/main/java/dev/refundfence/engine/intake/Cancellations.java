@@ -46,7 +46,9 @@ public final class Cancellations {
     public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
         return transactions.run(sql -> {
             LockedRefund refund = LockedRefund.lock(sql, key);
-            if (refund == null || refund.row().getRequestedBy() == null || refund.row().getBatchId() != null) {
+            if (refund == null
+                    || refund.row().getRequestedBy() == null
+                    || refund.row().getBatchId() != null) {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (!refund.state().isClosed()) {

@@ -623,7 +623,8 @@ public final class RefundIntake {
     private static boolean knowsOtherMoney(ValidRefundRequest request, LockedPayment payment) {
         long refundableMinor = StoredPayment.of(payment.row()).refundableMinor();
         return request.amount().minor() <= refundableMinor
-                && (request.seenRefundableMinor() != null || refundableMinor == payment.row().getCapturedMinor())
+                && (request.seenRefundableMinor() != null
+                        || refundableMinor == payment.row().getCapturedMinor())
                 && payment.allBooks().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
     }
 

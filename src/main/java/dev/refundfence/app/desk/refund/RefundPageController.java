@@ -61,7 +61,8 @@ public class RefundPageController {
     @PostMapping("/desk/refund/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
-    String cancel(@RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
+    String cancel(
+            @RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
         CancelAnswer answer = cancellations.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
         if (answer instanceof CancelAnswer.Cancelled) {
             Notice.flashSuccess(redirect, message("refund.was_cancelled"));
