@@ -32,6 +32,7 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
     <!-- The simulator plays against the real adapters and their contracts. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
