@@ -350,7 +350,7 @@ class UpgradeIT {
 
     private void correctSettings() throws IOException, InterruptedException {
         String trial = Guide.block("upgrade", TRY_SETTINGS);
-        assertThat(scene.run(trial)).contains("exit status 2", "refunds.sweep-every", "refunds.admission-timeout");
+        assertThat(scene.run(trial)).contains("exit status 2", "refunds.sweep-every", "REFUNDS_ADMISSIONTIMEOUT");
         scene.settings.put("REFUNDS_SWEEP_EVERY", "1s");
         scene.settings.put("REFUNDS_ADMISSION_TIMEOUT", scene.settings.remove("REFUNDS_ADMISSION_TIMEOT"));
         assertThat(scene.run(trial)).contains("exit status 3", "Run the command migrate");
