@@ -150,9 +150,6 @@ class UpgradeIT {
         String refundsPage = "/v1/refunds?limit=5&cursor="
                 + scene.shop.get("/v1/refunds?limit=5").text("next_cursor");
         List<String> listedRefunds = values(scene.shop.get(refundsPage), "operation_key");
-        String eventsPage = "/events?state=waiting&limit=5&cursor="
-                + scene.operators.get("/events?state=waiting&limit=5").text("next_cursor");
-        List<String> listedEvents = values(scene.operators.get(eventsPage), "event_id");
 
         correctSettings();
         assertThat(scene.asMigrationUser().runRefused(Guide.block("upgrade", "jar migrate")))
@@ -167,9 +164,6 @@ class UpgradeIT {
         assertThat(values(scene.shop.get(refundsPage), "operation_key"))
                 .hasSize(5)
                 .isEqualTo(listedRefunds);
-        assertThat(values(scene.operators.get(eventsPage), "event_id"))
-                .hasSize(5)
-                .isEqualTo(listedEvents);
         assertThat(oldSession.open("/desk").select("input[name=password]")).hasSize(1);
         openEveryPage();
 

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * How much operators may refund or decide without a second person (docs/how-to/reviews.md#acting-alone). For example, with 50.00 for each
  * payment, Ann refunds 30.00 alone. Another 30.00 of that payment need a second person, whoever asks, and also if the first refund fails.
  *
- * <p>Both limits are for all operators and instances together, so a second account gains nothing. Nothing that was counted is ever given
- * back. Immutable and thread-safe.
+ * <p>Both limits are for all operators and instances together, so a second account gains nothing. The day's total never falls.
+ * Immutable and thread-safe.
  *
  * @param perPayment minor units for one payment in all its life, by upper-case currency; zero for an unlisted currency
  * @param perDay minor units for one day (UTC, by the database's clock), by upper-case currency; zero for an unlisted currency

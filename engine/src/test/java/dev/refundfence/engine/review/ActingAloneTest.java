@@ -240,16 +240,21 @@ class ActingAloneTest {
     }
 
     @Test
-    void cancelling_or_calling_a_refund_unpaid_gives_nothing_back() {
-        ValidRefundRequest cancelled = seen(payment, 4_000);
-        intake.accept(cancelled, "ann");
-        store.cancels.cancel(cancelled.key());
-        assertThat(desk.refundable(payment)).isEqualTo(10_000);
-        assertThat(refund(payment, 1_001)).isEqualTo(WAITS);
+    void cancelling_an_unsent_refund_frees_the_payments_limit_but_not_the_days() {
+        ValidRefundRequest mistyped = seen(payment, 4_500);
+        intake.accept(mistyped, "ann");
+        store.cancels.cancelAsOperator(mistyped.key(), "ann");
 
-        String other = store.payment();
-        decide(desk.proposal(desk.inReview(other), CONFIRM_NOTHING_MOVED));
-        assertThat(List.of(refund(other, 3_501), refund(other, 3_500))).containsExactly(WAITS, ALONE);
+        assertThat(refund(payment, 5_000)).isEqualTo(ALONE);
+        assertThat(List.of(refund(store.payment(), 2_501), refund(store.payment(), 2_500)))
+                .containsExactly(WAITS, ALONE);
+    }
+
+    @Test
+    void calling_a_refund_unpaid_gives_nothing_back() {
+        decide(desk.proposal(desk.inReview(payment), CONFIRM_NOTHING_MOVED));
+
+        assertThat(List.of(refund(payment, 3_501), refund(payment, 3_500))).containsExactly(WAITS, ALONE);
     }
 
     @Test

@@ -28,6 +28,7 @@ import dev.refundfence.engine.review.rules.ReviewState.StoredCase;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -151,6 +152,10 @@ class PaymentController {
                         disputedMinor(reviewState, details.stored().payment().captured()))
                 .addObject("refundForm", RefundForm.of(details.stored()))
                 .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
+                .addObject(
+                        "hasRefundInReview",
+                        ours.items().stream()
+                                .anyMatch(it -> RefundState.of(it.refund().state()) == RefundState.MANUAL_REVIEW))
                 .addObject("standing", reviewState)
                 .addObject("outflows", outflowsToShow(reviewState))
                 .addObject("cases", cases)

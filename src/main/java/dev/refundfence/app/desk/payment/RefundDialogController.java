@@ -102,9 +102,13 @@ class RefundDialogController {
         }
         var refund = new OperatorRefund(
                 shown.caller(), shown.key(), shown.id(), shown.minor(), shown.currency(), why, false, shown.seen());
-        RequestResult result = shown.alone()
-                ? service.request(refund, false, user.name())
-                : service.requestApproval(refund, user.name());
+        // A dry run first, because a stored refusal would show as a failed refund beside the one of the first tab.
+        RequestResult result = service.request(refund, true, user.name());
+        if (result.status().equals("accepted")) {
+            result = shown.alone()
+                    ? service.request(refund, false, user.name())
+                    : service.requestApproval(refund, user.name());
+        }
         if (wasSentBefore(result)) {
             return redirectToEarlierRefund(result, user, redirect);
         }

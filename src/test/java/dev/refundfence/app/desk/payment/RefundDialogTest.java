@@ -61,6 +61,7 @@ class RefundDialogTest {
         assertThat(confirm(dialog)).contains("No second refund was made");
         assertThat(confirm(dialog, "minor", "10")).contains("No second refund was made");
         assertThat(confirm(otherTab)).contains("balance has changed meanwhile", "Up to €0.60 goes out");
+        assertThat(paymentPage(payment).text()).doesNotContain("Failed");
         assertThat(left()).isEqualTo(9_960);
     }
 
@@ -91,6 +92,14 @@ class RefundDialogTest {
         desk.store.accepted(payment);
 
         assertThat(dialog(payment, "0.30").text()).contains("has other refunds");
+    }
+
+    @Test
+    void beside_a_refund_in_review_the_page_promises_nothing_without_a_second_person() {
+        desk.store.inReview(payment);
+
+        assertThat(paymentPage(payment).text()).contains("A second person must approve the refund");
+        assertThat(dialog(payment, "0.30").text()).doesNotContain(AT_ONCE);
     }
 
     @Test

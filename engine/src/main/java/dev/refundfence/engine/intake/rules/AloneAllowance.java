@@ -1,8 +1,10 @@
 package dev.refundfence.engine.intake.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public record AloneAllowance(long perPaymentMinor, long leftTodayMinor, List<Act
      *
      * <p>Each refund counts once for its payment, with its largest amount. Otherwise an owner who has refunded 40.00 within a limit of 50.00
      * could not decide that refund's review. Money that may be a send lost in a failover counts too, because its act was lost with it.
+     * A refund that was cancelled before its send counts only for the day, so a mistyped 45.00 leaves room for the right 15.00.
      *
      * @param books all of the payment's books
      * @param operationKey the refund that would be requested or decided; null for any new refund, or a decision about the payment
@@ -36,8 +39,14 @@ public record AloneAllowance(long perPaymentMinor, long leftTodayMinor, List<Act
                 .filter(act -> act.operationKey() == null)
                 .mapToLong(Act::amountMinor)
                 .sum();
+        Set<String> cancelledUnsent = books.refunds().stream()
+                .filter(refund -> refund.state() == RefundState.CANCELLED && !refund.sent())
+                .filter(refund -> books.unreversedOutflowsOf(refund).isEmpty())
+                .map(PaymentBooks.Refund::operationKey)
+                .collect(Collectors.toSet());
         long ofOtherRefunds = acts.stream()
                 .filter(act -> act.operationKey() != null && !Objects.equals(act.operationKey(), operationKey))
+                .filter(act -> !cancelledUnsent.contains(act.operationKey()))
                 .collect(Collectors.toMap(
                         act -> Objects.requireNonNull(act.operationKey()), Act::amountMinor, Math::max))
                 .values()
