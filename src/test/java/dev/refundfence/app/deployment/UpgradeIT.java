@@ -79,7 +79,7 @@ class UpgradeIT {
             In-Flight          | unanswered                  | succeeded [1500]
             proposed           | review_refusal_unclear      | succeeded [1500]
             Captured-Less      | review_captured_less        | failed []
-            in-dashboard       | review_refunded_outside     | succeeded [1500]
+            in-dashboard       | review_refunded_outside     | failed [1500]
             adyen-low-balance  | review_insufficient_balance | succeeded [1500]
             finished-amount    | succeeded                   | succeeded [1500]
             finished-all       | succeeded                   | succeeded [1500]
