@@ -104,7 +104,8 @@ class BulkheadIT {
                         : RawRequest.call(url, "GET /desk/reconciliation/statement.txt?id=999999", session),
                 () -> {
                     assertThat(client("victim").get("/v1/refunds").status()).isEqualTo(200);
-                    assertThat(RawRequest.call(url, "GET /desk/find", colleague))
+                    // An export, because a page's menu counts the inbox, which reads the locked table.
+                    assertThat(RawRequest.call(url, "GET /desk/find.csv?caller=victim", colleague))
                             .startsWith("HTTP/1.1 200");
                 });
 

@@ -43,6 +43,7 @@ class BulkTest {
                 .toList();
         List<ReviewService.Outcome> proposed =
                 keys.stream().map(key -> propose(key, "confirm_nothing_moved")).toList();
+        // A single decision about so small an amount takes effect at once.
         fixture.as("ann").resolve(keys.get(0), "send_again");
         fixture.sendsWereBegun(fixture.job(keys.get(1)), "1 SECOND");
 
@@ -51,7 +52,7 @@ class BulkTest {
                 .containsExactly("review_changed", "too_early", "review_changed", "applied");
         assertThat(keys)
                 .extracting(fixture::state)
-                .containsExactly("manual_review", "manual_review", "manual_review", "failed");
+                .containsExactly("ready", "manual_review", "manual_review", "failed");
     }
 
     @Test
