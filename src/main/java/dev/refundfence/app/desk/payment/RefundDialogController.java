@@ -12,8 +12,11 @@ import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
+import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.RefundSearch;
 import dev.refundfence.http.ProblemException;
 import java.util.Objects;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -37,20 +40,32 @@ class RefundDialogController {
     private final PaymentController paymentPage;
     private final RefundRequestService service;
     private final RefundQueries refunds;
+    private final RefundSearch search;
 
-    RefundDialogController(PaymentController paymentPage, RefundRequestService service, RefundQueries refunds) {
+    RefundDialogController(
+            PaymentController paymentPage, RefundRequestService service, RefundQueries refunds, RefundSearch search) {
         this.paymentPage = paymentPage;
         this.service = service;
         this.refunds = refunds;
+        this.search = search;
     }
 
     /**
      * The second step, as shown and as sent back.
      *
      * @param seen the payment's refundable minor units when it was shown
+     * @param newest the key of the payment's newest refund at that time; empty if it had none
      * @param alone whether the operator was told that the refund needs no second person
      */
-    record Confirmation(String caller, String id, String key, long minor, String currency, long seen, boolean alone) {}
+    record Confirmation(
+            String caller,
+            String id,
+            String key,
+            long minor,
+            String currency,
+            long seen,
+            String newest,
+            boolean alone) {}
 
     /** Shows what the refund would do. Stores nothing. */
     @GetMapping(PATH)
@@ -74,6 +89,7 @@ class RefundDialogController {
             return askForAmountAgain(page, amount, Message.of(wrong));
         }
         long seen = stored.refundableMinor();
+        String newest = newestOtherRefund(stored.payment().caller(), id, key);
         RequestResult result = service.request(
                 new OperatorRefund(caller, key, id, minor, currency, null, false, seen), true, user.name());
         if (wasSentBefore(result)) {
@@ -85,7 +101,7 @@ class RefundDialogController {
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
                         "confirmation",
-                        new Confirmation(caller, id, key, minor, currency, seen, !result.awaitsApproval()))
+                        new Confirmation(caller, id, key, minor, currency, seen, newest, !result.awaitsApproval()))
                 .addObject("hasOtherRefunds", !others.isEmpty())
                 .addObject("hasSameAmount", others.stream().anyMatch(other -> other.amountMinor() == minor));
     }
@@ -105,6 +121,12 @@ class RefundDialogController {
         // A dry run first, because a stored refusal would show as a failed refund beside the one of the first tab.
         RequestResult result = service.request(refund, true, user.name());
         if (result.status().equals("accepted")) {
+            // The balance alone would miss a waiting 20.00 that was withdrawn and made anew in another tab.
+            if (!newestOtherRefund(new Caller(shown.caller()), shown.id(), shown.key())
+                    .equals(shown.newest())) {
+                Notice.flashRefusal(redirect, message("request.balance_changed"));
+                return "redirect:" + user.paymentLink(shown.caller(), shown.id());
+            }
             result = shown.alone()
                     ? service.request(refund, false, user.name())
                     : service.requestApproval(refund, user.name());
@@ -119,6 +141,14 @@ class RefundDialogController {
         Notice.flashSuccess(
                 redirect, result.awaitsApproval() ? message("new_refund.recorded") : message("new_refund.made"));
         return "redirect:" + user.refundLink(result.caller(), result.operationKey());
+    }
+
+    private String newestOtherRefund(Caller caller, String paymentId, String ownKey) {
+        return search.page(RefundFilter.ofPayment(caller, paymentId), null, 2).items().stream()
+                .map(item -> item.refund().operationKey())
+                .filter(key -> !key.equals(ownKey))
+                .findFirst()
+                .orElse("");
     }
 
     private static boolean wasSentBefore(RequestResult result) {

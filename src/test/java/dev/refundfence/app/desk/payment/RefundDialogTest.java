@@ -103,6 +103,17 @@ class RefundDialogTest {
     }
 
     @Test
+    void a_stale_tab_is_refused_although_the_balance_has_returned_to_what_it_showed() {
+        Page first = dialog(payment, "0.20").send(PATH, "reason", "ticket 7");
+        Page stale = dialog(payment, "0.20");
+        first.send(CANCEL);
+        confirm(dialog(payment, "0.20"));
+
+        assertThat(confirm(stale)).contains("so nothing was refunded");
+        assertThat(left()).isEqualTo(9_980);
+    }
+
+    @Test
     void above_the_limit_it_waits_whatever_the_form_claims() {
         Page dialog = dialog(payment, "1.01");
 
