@@ -134,7 +134,11 @@ record ResolutionEffects(
     }
 
     private void saveOutflowInDecidedState(LockedOutflow outflow, OutflowState state) {
-        outflow.setStatus(outflow.outflow().status().afterOperatorDecision(state));
+        OutflowStatus before = outflow.outflow().status();
+        outflow.setStatusAfterHint(
+                state == OutflowState.CONFIRMED && outflow.outflow().kind() == OutflowKind.REFUND
+                        ? before.afterOperatorsConfirmRefund(rules.contract(), outflow.now())
+                        : before.afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
                 sql(), locked, outflow, proposed.resolution().word());
         // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for

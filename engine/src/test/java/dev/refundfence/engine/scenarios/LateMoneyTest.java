@@ -241,6 +241,20 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
+    void a_failure_that_the_provider_still_shows_after_the_confirmation_asks_operators_once_without_any_webhook() {
+        confirmAfterReturn();
+
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).containsExactly("hint_unproven");
+
+        confirm(OutflowKind.REFUND);
+        books.lookUp();
+        assertThat(books.entries()).containsExactly("confirmed 3000");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
     void late_reports_of_the_first_return_do_not_free_money_that_was_paid_since() {
         confirmAfterReturn();
         var refund = provider.refunds.getFirst();

@@ -157,9 +157,9 @@ public record OutflowStatus(
             return this;
         }
         boolean operatorsDecisionStands = overruled && shown == proven;
-        // Example: a refund of 30.00 fails, operators confirm that it was paid after all, and a webhook then reports a
-        // failure. That is a second return or a late report of the first, and the provider shows "failed" as it did
-        // when operators overruled it. So the 30.00 still count, and operators must decide again.
+        // Example: a refund of 30.00 fails, and operators confirm that it was paid after all. A webhook, or the look-up
+        // that checks their decision, then shows a failure. That may be a second return or still the first, so the
+        // 30.00 still count, and operators must decide again.
         if (operatorsDecisionStands && isConfirmedAgainstFailure() && openHint != null && !openHint.refutable()) {
             return withOpenHint(new OpenHint(Status.FAILED, false, openHint.since(), 0, true));
         }
@@ -290,6 +290,19 @@ public record OutflowStatus(
     /** The status after two operators have confirmed or dismissed the outflow. Only a new proof changes it. */
     public OutflowStatus afterOperatorDecision(OutflowState decided) {
         return new OutflowStatus(decided, currentProof(), true, null);
+    }
+
+    /**
+     * The status after two operators have confirmed a refund. If they overrule a proven failure, a look-up must check their decision.
+     *
+     * <p>For example, a refund of 30.00 fails, and operators then see it paid in the dashboard. If the look-up still shows the failure,
+     * the money may have come back a second time, so they are asked once more. Their answer to that question stands.
+     */
+    public OutflowStatus afterOperatorsConfirmRefund(ProviderContract contract, Instant now) {
+        OutflowStatus confirmed = afterOperatorDecision(OutflowState.CONFIRMED);
+        return confirmed.isConfirmedAgainstFailure() && !isOverdue() && !contract.lookup().ways().isEmpty()
+                ? confirmed.withOpenHint(new OpenHint(Status.UNKNOWN, false, now, 0, false))
+                : confirmed;
     }
 
     /**

@@ -271,6 +271,7 @@ class OutflowStatusTest {
                 open.addAll(List.of(
                         status.afterOperatorDecision(CONFIRMED),
                         status.afterOperatorDecision(REVERSED),
+                        status.afterOperatorsConfirmRefund(CONTRACT, START),
                         status.afterOperatorsAssignToRefund(START)));
                 for (Status shown : Status.values()) {
                     open.add(status.afterProof(shown, false, true, START));
