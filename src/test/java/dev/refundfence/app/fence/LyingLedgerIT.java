@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * one, the one that moved at the ledger, and the one in our records.
  */
 @EndToEndTest
+@Tag("slow")
 class LyingLedgerIT {
 
     private static final String CALLER = "it-misled";
@@ -75,7 +76,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void an_error_after_the_money_moved_is_no_failure_however_often_it_comes_again() {
         asked("error", "webhook_never", "answer_500 times=2", "hide");
 
@@ -87,7 +87,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_gateways_error_page_is_no_failure_and_neither_is_one_in_place_of_a_look_ups_answer() {
         asked(
                 "gateway",
@@ -103,7 +102,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_request_that_was_one_too_many_is_known_not_to_have_been_sent_and_is_sent_without_a_look_up() {
         asked("many", "answer_429 times=2");
 
@@ -113,7 +111,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
         asked("asked-much", "webhook_never", "cut_reply times=1", "answer_429 on=look_up times=1");
 
@@ -133,7 +130,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_look_up_that_tells_another_amount_books_nothing_and_goes_to_a_person() {
         asked("found-amount", "webhook_never", "cut_reply times=1", "wrong_amount on=look_up by_minor=1");
         shop.awaitAttempt("found-amount", "reconcile mismatch");
@@ -158,7 +154,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_send_that_is_carried_out_after_it_was_sent_again_moves_nothing() {
         asked("slow", "delay_before ms=60000 times=1");
         shop.awaitAttempt("slow", "send succeeded");
@@ -170,7 +165,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
         try (HeldStep lookUp = HeldStep.of(CALLER, "settled", "reconcile")) {
             asked("settled", "delay_before ms=60000 times=1");
@@ -186,7 +180,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_refund_that_is_pending_for_a_while_is_no_success_before_it_is_one() {
         asked("pends", "pend");
         shop.awaitAttempt("pends", "reconcile pending");
@@ -199,7 +192,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_pending_refund_whose_reply_was_cut_and_that_fails_has_failed_and_moved_nothing() {
         asked("pends-cut", "webhook_never", "cut_reply times=1", "pend");
         shop.awaitAttempt("pends-cut", "reconcile pending");
@@ -221,7 +213,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    @Tag("slow")
     void a_webhook_that_comes_when_the_refund_is_closed_changes_nothing() {
         asked("late", "webhook_held", "cut_reply times=1");
         succeeds("late");

@@ -49,6 +49,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A batch pays what its approver saw, and no debt that somebody else has paid since. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchCheckTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 
 /** A batch pauses itself when most of its refunds fail for one cause, wherever in the file and however late the answers come. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchFailuresTest {
     private static final IntFunction<ProviderOutcome> PAID = line -> new ProviderOutcome.Succeeded("pr-" + line);
     private static final IntFunction<ProviderOutcome> RECEIVED =
@@ -103,7 +105,6 @@ class BatchFailuresTest {
     }
 
     @Test
-    @Tag("slow")
     void later_on_26_refusals_among_50_pause_the_batch_although_newer_refunds_have_no_answer_yet() {
         long id = shop.approved(tickets(95));
         send(1, 30, PAID);

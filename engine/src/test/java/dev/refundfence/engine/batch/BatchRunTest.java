@@ -68,6 +68,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchRunTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

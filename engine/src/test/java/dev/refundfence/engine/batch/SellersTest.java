@@ -60,6 +60,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stripe's real adapter and its fake, with direct charges. The club has pi_1 to pi_8, and the band pi_9 to pi_14. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class SellersTest {
 
     private static final String CLUB = "acct_club";

@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class UnpaidLinesTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
@@ -283,7 +285,6 @@ class UnpaidLinesTest {
     }
 
     @Test
-    @Tag("slow")
     void unpaid_lines_are_counted_and_copied_across_chunks_and_an_erased_one_is_refused() {
         List<BatchLine.Request> lines = new ArrayList<>(tickets(1));
         IntStream.range(0, 501).forEach(n -> lines.add(line("unknown-" + n, "no-such-order", 100L)));

@@ -50,6 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sealing and unsealing. The server's name is changed by hand here; {@code PlannedMoveIT} has two real servers. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class PlannedMoveTest {
     private static final AuditInfo ADA = new AuditInfo("ada", "upgrade to the next major version");
 

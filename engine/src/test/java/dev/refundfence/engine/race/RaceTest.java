@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * ends. A step races itself in two rows: as a repeat of the same execution, and taken by another actor.
  */
 @Tag("service")
+@Tag("slow")
 class RaceTest {
     /** A write that comes first is tried with each decision. One that comes second decides for itself. */
     private static final Set<RaceStep> DECIDED =

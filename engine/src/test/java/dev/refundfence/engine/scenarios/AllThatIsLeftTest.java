@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A request for all that is left gives the customer the whole payment back, no more and no less. */
 @Tag("service")
+@Tag("slow")
 class AllThatIsLeftTest extends PaymentWithAPast {
 
     @Test

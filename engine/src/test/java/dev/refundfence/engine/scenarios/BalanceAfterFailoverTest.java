@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A lost send has changed the balance that its repeated request finds. Its caller must not be told that it is unpaid. */
 @Tag("service")
+@Tag("slow")
 class BalanceAfterFailoverTest extends PaymentWithAPast {
 
     @BeforeEach

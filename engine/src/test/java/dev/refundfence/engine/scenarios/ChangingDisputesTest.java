@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disputes whose results change, while events are lost or dated by another clock than our reads. */
 @Tag("service")
+@Tag("slow")
 class ChangingDisputesTest extends ReadablePayment {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two operators close a dispute of 30.00 whose last event never came, while a refund of 20.00 is held. */
 @Tag("service")
+@Tag("slow")
 class ClosingDisputesTest extends ReadablePayment {
     private static final Instant OPENED = Instant.parse("2026-01-01T00:00:00Z");
 

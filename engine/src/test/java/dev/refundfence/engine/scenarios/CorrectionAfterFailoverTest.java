@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a failover a payment's id can be corrected, but a lost send may have gone to either id, so operators must look. */
 @Tag("service")
+@Tag("slow")
 class CorrectionAfterFailoverTest extends PaymentWithAPast {
 
     @BeforeEach

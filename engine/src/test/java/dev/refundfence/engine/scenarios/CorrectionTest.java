@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A registration can grow or be corrected, and no refund then leaves twice or leaves the wrong payment. */
 @Tag("service")
+@Tag("slow")
 class CorrectionTest extends PaymentWithAPast {
 
     private final String wrongId = key("wrong");

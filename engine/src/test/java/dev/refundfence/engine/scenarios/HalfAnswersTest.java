@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Answers of the provider that prove nothing, and must still not be forgotten. */
 @Tag("service")
+@Tag("slow")
 class HalfAnswersTest extends ReadablePayment {
 
     @Test

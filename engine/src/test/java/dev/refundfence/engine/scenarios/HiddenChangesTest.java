@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Changes that an equal total, an earlier report or an accepted case could hide. */
 @Tag("service")
+@Tag("slow")
 class HiddenChangesTest extends ReadablePayment {
     @Test
     void a_slow_reply_of_success_does_not_hide_that_the_refund_is_pending_again() {

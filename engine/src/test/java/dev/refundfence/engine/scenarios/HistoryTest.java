@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The earlier refunds of a registration count, are no suspects, and are never paid again under their keys. */
 @Tag("service")
+@Tag("slow")
 class HistoryTest extends PaymentWithAPast {
 
     private static final Instant LONG_AGO = Instant.parse("2020-06-03T12:00:00Z");

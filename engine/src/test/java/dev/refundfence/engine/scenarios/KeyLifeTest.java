@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * provider ignores keys, so a second send would pay again.
  */
 @Tag("service")
+@Tag("slow")
 class KeyLifeTest {
     static StoreFixture store;
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** Webhooks that contradict a closed refund, looked up and decided by the real activities. */
 @Tag("service")
+@Tag("slow")
 class LateEvidenceTest {
     static StoreFixture store;
     private final ScriptedGateway provider = new ScriptedGateway();

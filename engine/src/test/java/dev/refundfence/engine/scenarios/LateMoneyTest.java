@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that arrives or comes back after a decision or a proof. */
 @Tag("service")
+@Tag("slow")
 class LateMoneyTest extends ReadablePayment {
 
     @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** An operator who is limited to the caller {@code outlet} reaches no payment of {@code shop}, even with its ids. */
 @Tag("service")
+@Tag("slow")
 class LimitedOperatorTest extends PaymentWithAPast {
 
     @AfterEach

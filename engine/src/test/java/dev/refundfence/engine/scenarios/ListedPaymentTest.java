@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A payment that cannot be read, but whose refunds can be listed. The provider refuses our refund of 30.00 EUR. */
 @Tag("service")
+@Tag("slow")
 class ListedPaymentTest {
     private final StoreFixture store = StoreFixture.shared();
     private PaymentHint hint;

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** One debt that an operator and the shop have both asked for. */
 @Tag("service")
+@Tag("slow")
 class OperatorsRefundTest extends ReadablePayment {
     @Test
     void the_shops_second_request_waits_for_an_operators_refund_and_then_finds_it_as_a_suspect() {

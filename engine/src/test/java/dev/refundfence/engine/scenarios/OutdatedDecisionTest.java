@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two operators decide on less than the product knows, or soon learns. */
 @Tag("service")
+@Tag("slow")
 class OutdatedDecisionTest extends ReadablePayment {
 
     @Test

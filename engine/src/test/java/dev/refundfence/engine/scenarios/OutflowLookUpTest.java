@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Look-ups of the outflows of a payment of 100.00 EUR, by each way that a contract may have. */
 @Tag("service")
+@Tag("slow")
 class OutflowLookUpTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;

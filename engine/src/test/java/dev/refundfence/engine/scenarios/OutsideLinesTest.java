@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Settlement lines that name the payment of an outside refund wrongly or in part. */
 @Tag("service")
+@Tag("slow")
 class OutsideLinesTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.Test;
 
 /** Refunds made elsewhere, on a payment of 100.00 EUR. */
 @Tag("service")
+@Tag("slow")
 class OutsideRefundsTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Money that moves while a report about it is lost, repeated or vague. */
 @Tag("service")
+@Tag("slow")
 class OverlookedMoneyTest extends ReadablePayment {
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** News that comes while a payment is being read, or between an operator's look and the decision. */
 @Tag("service")
+@Tag("slow")
 class OvertakenTest extends ReadablePayment {
 
     private final Instant now = Instant.now();

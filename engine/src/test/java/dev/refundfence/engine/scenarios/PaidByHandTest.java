@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Support pays one of our refunds by hand, so that no rule of a send has judged it. */
 @Tag("service")
+@Tag("slow")
 class PaidByHandTest extends ReadablePayment {
 
     @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("service")
+@Tag("slow")
 class PaymentAliasTest extends PaymentWithAPast {
 
     @Test

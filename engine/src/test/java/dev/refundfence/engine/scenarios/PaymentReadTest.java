@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /** A payment of 100.00 EUR at a provider that must be asked about it before a send. */
 @Tag("service")
+@Tag("slow")
 class PaymentReadTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
     private static StoreFixture store;

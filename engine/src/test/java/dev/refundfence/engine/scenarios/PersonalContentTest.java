@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
 
 /** The tests write a name into every text that a caller, a provider or an operator supplies, and then search all columns for it. */
 @Tag("service")
+@Tag("slow")
 class PersonalContentTest {
     private static final String NAME = "Jane Doe";
     private static final Set<String> OF_A_PAYMENT = Set.of(

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A read of a payment is compared with our books, and counts only if no report has overtaken it. */
 @Tag("service")
+@Tag("slow")
 class ReadsAgainstBooksTest extends ReadablePayment {
 
     @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** One debt that a refund, a transfer and money outside may each be about to pay. */
 @Tag("service")
+@Tag("slow")
 class SameDebtTest extends ReadablePayment {
 
     @Test

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A request that says which balance its sender has seen is paid only from that balance. */
 @Tag("service")
+@Tag("slow")
 class SeenBalanceTest extends PaymentWithAPast {
 
     @Test

@@ -28,12 +28,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refund's metadata and provider fields reach the provider as they were requested and approved. The fakes' records are the judge. */
+@Tag("service")
+@Tag("slow")
 class SentFieldsTest {
     private static final Map<String, String> GUEST = Map.of("guest", "Miller");
     private static final Map<String, Object> REVERSAL = Map.of("reverse_transfer", true);

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Stripe dates events to the second, so two changes of a dispute can have the same date. */
 @Tag("service")
+@Tag("slow")
 class TiedDisputeTest extends ReadablePayment {
 
     @ParameterizedTest

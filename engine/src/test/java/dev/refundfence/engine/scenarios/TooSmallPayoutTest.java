@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A refund of 30.00 EUR is closed with 20.00 EUR that were refunded in the dashboard. */
 @Tag("service")
+@Tag("slow")
 class TooSmallPayoutTest extends ReadablePayment {
 
     @BeforeEach

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two payouts of one payment are a case, unless one of a few reasons says that they are two debts. */
 @Tag("service")
+@Tag("slow")
 class TwoPayoutsTest extends ReadablePayment {
 
     @Test

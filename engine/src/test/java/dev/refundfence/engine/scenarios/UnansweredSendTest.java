@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Our send is slow. A refund that support made by hand under its key is taken for it, and fails. Then the shop asks again. */
 @Tag("service")
+@Tag("slow")
 class UnansweredSendTest extends ReadablePayment {
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A webhook reports a dashboard refund of 30.00 EUR, and the shop then asks for the whole payment of 100.00 EUR. */
 @Tag("service")
+@Tag("slow")
 class UndecidedBalanceTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a dispute's first event names its payment, as at Adyen. */
 @Tag("service")
+@Tag("slow")
 class UnplacedDisputeTest extends ReadablePayment {
 
     /** The digits are the events in the order of their arrival: opened, lost, won and lost again. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** A thin webhook names a refund, but neither its payment nor its amount. */
 @Tag("service")
+@Tag("slow")
 class UnplacedRefundTest extends ReadablePayment {
 
     @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A provider that is not asked before each send, such as the ledger. Its payment is of 100.00 EUR. */
 @Tag("service")
+@Tag("slow")
 class UnreadPaymentTest {
     private static final AtomicInteger NUMBER = new AtomicInteger();
 

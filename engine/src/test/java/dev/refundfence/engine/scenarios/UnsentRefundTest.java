@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** After a takeover, a refund whose send never began does not wait for a look-up that gets no answer. */
 @Tag("service")
+@Tag("slow")
 class UnsentRefundTest {
 
     @AutoClose

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** News about a payment ends the waits that it answers, and no others. */
 @Tag("service")
+@Tag("slow")
 class WakeUpsTest extends ReadablePayment {
     private static final String CAPTURE_FAILED = "CAPTURE_FAILED";
 

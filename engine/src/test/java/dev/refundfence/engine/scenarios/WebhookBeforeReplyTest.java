@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** A provider's webhooks about our refund of 30.00 arrive before its reply. Each payment is read once before its send. */
 @Tag("service")
+@Tag("slow")
 class WebhookBeforeReplyTest extends ReadablePayment {
 
     private final long job = books.accept(3_000);

@@ -16,11 +16,14 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.SettlementLine;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A true line says that 30.00 has left the payment {@code late}. Nothing that a wrong line or booking says may hide that. */
+@Tag("service")
+@Tag("slow")
 class WrongLinesTest extends ReadablePayment {
     private final String late = "late-" + provider.name;
     private final String id = "re-" + provider.name;

@@ -19,6 +19,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Settlements, pending refunds and returned refunds. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class LaterRulesTest {
 
     private final TestLedger ledger = TestLedger.shared();

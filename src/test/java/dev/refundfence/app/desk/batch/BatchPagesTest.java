@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Test;
 
 /** A batch's page says why the batch waits, and a form that was read before a change does nothing. Ann uploads, and Bob approves. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchPagesTest {
 
     private final DeskFixture desk = DeskFixture.shared();

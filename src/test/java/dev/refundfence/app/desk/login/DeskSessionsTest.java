@@ -20,6 +20,8 @@ import org.springframework.mock.web.MockHttpServletRequest;
 
 /** When a session at the desk begins and ends, and what its cookie and its rows are worth to an attacker. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class DeskSessionsTest {
 
     private static final String COOKIE = "desk-session";
@@ -116,7 +118,6 @@ class DeskSessionsTest {
     }
 
     @Test
-    @Tag("slow")
     void pages_stay_readable_while_the_session_cannot_be_written() throws SQLException {
         desk.store.rows.execute("UPDATE SPRING_SESSION SET LAST_ACCESS_TIME = LAST_ACCESS_TIME - 600000" + own);
         var access = desk.store.access;

@@ -8,11 +8,14 @@ import dev.refundfence.app.desk.DeskFixture;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.review.ReviewFixture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The dialog says beforehand whether a refund goes out at once. One person may refund 1.00 EUR of a payment. */
+@Tag("service")
+@Tag("slow")
 class RefundDialogTest {
 
     private static final String PATH = "/desk/payment/refund";

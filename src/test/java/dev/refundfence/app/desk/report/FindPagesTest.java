@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 /** Where a search leads, and where its text does not go. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class FindPagesTest {
 
     private final DeskFixture desk = DeskFixture.shared();

@@ -14,9 +14,12 @@ import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.refund.Fence;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the pages about decisions say and offer. Each refund is of €15.00, from a payment of €100.00. */
+@Tag("service")
+@Tag("slow")
 class DecisionPagesTest {
 
     private static final String DECIDE = "/desk/decide";

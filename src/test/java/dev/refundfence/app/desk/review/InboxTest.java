@@ -37,10 +37,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.HttpHeaders;
 
 /** The one list of what waits for a person, and what the desk's lists cost. */
+@Tag("service")
+@Tag("slow")
 class InboxTest {
 
     private static DeskFixture desk;

@@ -11,6 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sealing and unsealing through the operator API: roles, refusals, and what other requests get meanwhile. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class DatabaseApiTest {
 
     private static final String DATABASE = "/operator/v1/database";

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Listing and redriving undelivered events. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class EventsApiTest {
 
     private static final String REDRIVE = "/operator/v1/events/redrive";

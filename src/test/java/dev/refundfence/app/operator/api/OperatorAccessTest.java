@@ -22,6 +22,8 @@ import org.springframework.web.bind.annotation.RequestMapping;
 
 /** Requests that every operator route refuses, over real HTTP. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class OperatorAccessTest {
 
     private static ReviewApiFixture fixture;

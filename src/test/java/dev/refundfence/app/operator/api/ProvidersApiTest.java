@@ -21,6 +21,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** Changing provider controls: roles, effects and refusals. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class ProvidersApiTest {
 
     private static final String LEDGER = "/operator/v1/providers/ledger";

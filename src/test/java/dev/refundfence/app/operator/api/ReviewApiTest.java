@@ -17,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every resolution and refusal of the review API, over HTTP on a real database, without Temporal. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class ReviewApiTest {
 
     private static final String ID = "\"provider_refund_id\":\"pr-%s\"";

@@ -300,7 +300,9 @@ public record OutflowStatus(
      */
     public OutflowStatus afterOperatorsConfirmRefund(ProviderContract contract, Instant now) {
         OutflowStatus confirmed = afterOperatorDecision(OutflowState.CONFIRMED);
-        return confirmed.isConfirmedAgainstFailure() && !isOverdue() && !contract.lookup().ways().isEmpty()
+        return confirmed.isConfirmedAgainstFailure()
+                        && !isOverdue()
+                        && !contract.lookup().ways().isEmpty()
                 ? confirmed.withOpenHint(new OpenHint(Status.UNKNOWN, false, now, 0, false))
                 : confirmed;
     }
