@@ -97,16 +97,18 @@ class ManySellersIT {
             stripe.topUpSeller(seller(REFUNDS_EACH));
             scene.awaitEnd(batch);
 
-            long takeovers = scene.number("SELECT COUNT(*) FROM refund_transitions WHERE cause = 'taken_over'");
+            // Not the takeovers: Stripe's webhook can end a killed worker's claim before another worker takes it over.
+            long killedSends = scene.number(
+                    "SELECT COUNT(*) FROM refund_attempts WHERE kind = 'send' AND called_at IS NOT NULL AND outcome IS NULL");
             long lost =
                     scene.number("SELECT COUNT(*) FROM refund_attempts WHERE kind = 'send' AND outcome = 'unknown'");
             System.out.printf(
-                    "%d lost replies, %d takeovers after the kill; payments by their refunds at Stripe: %s%n",
-                    lost, takeovers, scene.countByRefunds("stripe", payments));
+                    "%d lost replies, %d sends cut off by the kill; payments by their refunds at Stripe: %s%n",
+                    lost, killedSends, scene.countByRefunds("stripe", payments));
             assertThat(scene.countByRefunds("stripe", payments))
                     .isEqualTo(Map.of(List.of(TICKET_MINOR), (long) REFUNDS));
             assertThat(scene.countRefunds(batch, "state = 'succeeded'")).isEqualTo(REFUNDS);
-            assertThat(List.of(lost, takeovers)).allMatch(count -> count > 0);
+            assertThat(List.of(lost, killedSends)).allMatch(count -> count > 0);
         }
     }
 
