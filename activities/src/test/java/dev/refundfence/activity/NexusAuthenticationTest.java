@@ -40,11 +40,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Whoever reaches the Nexus endpoint without a caller's secret starts nothing and stops nothing. */
 @Timeout(60)
+@Tag("slow")
 public class NexusAuthenticationTest {
     private static final String SECRET = "s".repeat(32);
     private static final String OPEN_REFUND = """

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end refunds, with the application and the ledger as separate processes, a real database and Temporal. */
@@ -77,6 +78,7 @@ class LostReplyIT {
 
     /** The ledger's webhook is only a hint, so the dispatcher has it checked by a look-up, which can overtake the workflow's own. */
     @Test
+    @Tag("slow")
     void a_refund_whose_reply_was_cut_makes_no_second_look_up_once_its_webhook_is_confirmed() throws Exception {
         shop.capture("pay-overtaken", 1500, "TWD");
         shop.ledger().inject("overtaken-1", "webhook_held", "cut_reply times=1");

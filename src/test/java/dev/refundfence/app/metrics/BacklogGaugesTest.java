@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** The gauges match the database, and disappear while it is unavailable. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BacklogGaugesTest {
 
     private static final Reply HEARD = new Reply("ok", null, "{}");

@@ -29,6 +29,8 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag("slow")
+@Tag("mariadb")
 class DatabaseStartupTest {
 
     @ParameterizedTest
@@ -84,7 +86,6 @@ class DatabaseStartupTest {
 
     @Test
     @Tag("service")
-    @Tag("slow")
     void migration_and_every_pool_wait_for_a_database_that_is_still_starting() {
         SchemaAccess access = DatabaseServer.shared().freshSchema();
         String url = access.url() + "&socketFactory=" + RefusingOnce.class.getName();

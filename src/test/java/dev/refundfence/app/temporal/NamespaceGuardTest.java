@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Which instances may start and go on. {@link TemporalBindingStoreTest} has a real Temporal. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class NamespaceGuardTest {
     @AutoClose
     private final StoreFixture production = StoreFixture.shared();

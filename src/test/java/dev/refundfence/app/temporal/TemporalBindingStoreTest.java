@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** The record of a namespace's database, on a Temporal server without any worker. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class TemporalBindingStoreTest {
     private static final NamespaceBinding OLD = new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, null, 0);
     private static final NamespaceBinding ADOPTED =

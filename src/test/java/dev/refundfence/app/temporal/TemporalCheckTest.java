@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class TemporalCheckTest {
     @Test
     void server_inside_the_jvm_is_fit_although_it_cannot_list_search_attributes() {

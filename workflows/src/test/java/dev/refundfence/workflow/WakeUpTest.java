@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A claim follows every wake signal and every update that reports a change, whenever it arrives. */
 @Tag("service")
 @Timeout(60)
+@Tag("slow")
+@Tag("mariadb")
 class WakeUpTest {
 
     private final Script script = new Script();

@@ -14,6 +14,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class OutboxOnMysqlTest extends OutboxSuite {
 
     @Override

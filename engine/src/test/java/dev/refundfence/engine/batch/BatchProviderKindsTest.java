@@ -43,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A batch's result says what was paid, also at providers that answer late, queue refunds or take no keys. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchProviderKindsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

@@ -45,6 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch's check asks the provider, and whose word counts. Unless a test says otherwise, each payment has 100.00 captured. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class BatchReadsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

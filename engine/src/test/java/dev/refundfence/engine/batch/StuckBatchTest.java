@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** A batch that cannot go on is a standstill, blocks no other batch, and goes on by itself when its cause is removed. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class StuckBatchTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

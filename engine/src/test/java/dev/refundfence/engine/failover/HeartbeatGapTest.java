@@ -32,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An outage is not a loss. But a backup of both the database and Temporal agrees with itself, so a long gap raises one question. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class HeartbeatGapTest {
     private static final AuditInfo ANN = new AuditInfo("ann", "the office was closed");
     private static final Duration HOUR = Duration.ofHours(1);

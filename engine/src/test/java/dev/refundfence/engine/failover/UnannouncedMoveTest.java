@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server changes without a seal. Its adoption leaves no refund in doubt if every instance finds all its commits there. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class UnannouncedMoveTest {
     private static final AuditInfo ADA = new AuditInfo("ada", "the old server is stopped");
 

@@ -56,6 +56,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Attacks on the limits for acting alone: 50.00 EUR for each payment, and 120.00 EUR a day. Ann is the only reviewer. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class ActingAloneTest {
 
     private static final AloneLimits LIMITS =

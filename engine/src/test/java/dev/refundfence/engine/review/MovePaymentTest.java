@@ -39,6 +39,8 @@ import org.junit.jupiter.api.Test;
 
 /** A payment of 100.00 is registered for the shop, and belongs to the outlet. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class MovePaymentTest {
 
     private static final Caller OUTLET = new Caller("outlet");

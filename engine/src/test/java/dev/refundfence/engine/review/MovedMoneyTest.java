@@ -28,6 +28,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The amount that operators confirm is booked as it is, whatever was requested and whatever is left of the payment.
  */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class MovedMoneyTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

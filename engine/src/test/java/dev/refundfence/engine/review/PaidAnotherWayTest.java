@@ -32,6 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 public class PaidAnotherWayTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Test;
 
 /** Decisions about a payment's outflows and cases. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class PaymentDecisionsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Test;
 
 /** What the review desk lists and shows. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class ReviewsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -35,6 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** After an adoption, money leaves a provider that cannot be read only when its webhook gap is closed. Its keys live for a day. */
 @Tag("service")
+@Tag("slow")
+@Tag("mariadb")
 class WebhookGapTest {
 
     private static final ProviderContract UNREADABLE = StoreFixture.CONTRACT.with(ProviderContract.LookupPromise.NONE);

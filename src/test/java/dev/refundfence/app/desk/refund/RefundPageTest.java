@@ -31,6 +31,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.TextNode;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ import org.thymeleaf.templateresolver.ClassLoaderTemplateResolver;
  * Renders a refund's page for every state, hold, stop reason, review reason and case, in each language. With {@code -Drefunds.page-texts=FOLDER}
  * it also saves the pages' texts there, for proofreading.
  */
+@Tag("slow")
 class RefundPageTest {
 
     private static final Map<String, SampleRefund> REFUNDS = refunds();
