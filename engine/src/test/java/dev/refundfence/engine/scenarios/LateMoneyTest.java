@@ -245,6 +245,7 @@ class LateMoneyTest extends ReadablePayment {
     void a_failure_that_the_provider_still_shows_after_the_confirmation_asks_operators_once_without_any_webhook() {
         confirmAfterReturn();
 
+        store.rows.hintsAge(provider.name, "2 HOUR");
         books.lookUp();
         assertThat(books.entries()).containsExactly("confirmed 3000");
         assertThat(books.cases()).containsExactly("hint_unproven");

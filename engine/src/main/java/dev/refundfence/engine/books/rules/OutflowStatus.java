@@ -186,6 +186,10 @@ public record OutflowStatus(
         if (shown == Status.UNKNOWN) {
             return afterUnansweredLookUp(contract, now);
         }
+        // The provider's API can lag behind the dashboard in which operators have seen the payout.
+        if (shown == Status.FAILED && awaitsCheckOfConfirmation() && mayLookUpShowOldData(contract, now)) {
+            return this;
+        }
         // Example: the provider answers "failed", and a look-up then shows "succeeded". When the provider's visibility
         // delay has passed, so that the look-up cannot be showing old data, we treat the money as paid, although the
         // provider has promised that its failures are final. If operators have confirmed the money already, the
@@ -193,7 +197,7 @@ public record OutflowStatus(
         if (failureIsFinal && proven == Status.FAILED && shown != Status.FAILED) {
             boolean mayBeStale = openHint == null
                     ? !isConfirmedAgainstFailure()
-                    : now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
+                    : !awaitsCheckOfConfirmation() && mayLookUpShowOldData(contract, now);
             return mayBeStale
                     ? afterHint(shown, false, true, now)
                     : afterProof(shown, true, false, now).withOpenHint(null);
@@ -309,16 +313,28 @@ public record OutflowStatus(
 
     /**
      * The status in the latest proof; null if there is no proof. Also null if the proof was of a failure, and a later hint has made the
-     * outflow lower the balance again, or contradicts that failure and is overdue.
+     * outflow lower the balance again, or contradicts that failure and is overdue, or if no look-up has answered the check of a
+     * confirmation in time. The next failure that the provider shows is then news.
      */
     private @Nullable Status currentProof() {
-        boolean isContradicted = state == OutflowState.REPORTED || (state == OutflowState.REVERSED && isOverdue());
+        boolean isContradicted = state == OutflowState.REPORTED
+                || (isOverdue() && (state == OutflowState.REVERSED || awaitsCheckOfConfirmation()));
         return proven == Status.FAILED && isContradicted ? null : proven;
     }
 
     /** Whether operators have confirmed the outflow although the provider's latest proof is of its failure. */
     private boolean isConfirmedAgainstFailure() {
         return state == OutflowState.CONFIRMED && proven == Status.FAILED;
+    }
+
+    /** Whether the hint that {@link #afterOperatorsConfirmRefund} has opened is still unanswered. */
+    private boolean awaitsCheckOfConfirmation() {
+        return isConfirmedAgainstFailure() && openHint != null && openHint.reportedStatus() == Status.UNKNOWN;
+    }
+
+    private boolean mayLookUpShowOldData(ProviderContract contract, Instant now) {
+        return openHint != null
+                && now.isBefore(openHint.since().plus(contract.lookup().visibilityDelay()));
     }
 
     /**

@@ -255,6 +255,38 @@ class OutflowStatusTest {
                 .isEqualTo(Duration.ofSeconds(seconds));
     }
 
+    @Test
+    void a_look_up_that_agrees_with_a_confirmation_against_a_failure_ends_its_check_at_once() {
+        OutflowStatus checked = confirmedAgainstFailure().afterFound(SUCCEEDED, true, CONTRACT, START);
+
+        assertThat(checked.proven()).isEqualTo(SUCCEEDED);
+        assertThat(checked.openHint()).isNull();
+    }
+
+    @Test
+    void a_failure_after_such_a_confirmation_asks_operators_only_once_it_cannot_be_old_data() {
+        OutflowStatus confirmed = confirmedAgainstFailure();
+
+        assertThat(confirmed.afterFound(FAILED, true, CONTRACT, START)).isEqualTo(confirmed);
+        assertThat(confirmed.afterFound(FAILED, true, CONTRACT, NEXT_DAY).isOverdue())
+                .isTrue();
+    }
+
+    @Test
+    void a_failure_is_news_after_operators_have_answered_a_check_that_the_provider_never_did() {
+        OutflowStatus confirmedAgain = confirmedAgainstFailure()
+                .afterUnansweredLookUp(CONTRACT, NEXT_DAY)
+                .afterOperatorsConfirmRefund(CONTRACT, NEXT_DAY);
+
+        assertThat(confirmedAgain.openHint()).isNull();
+        assertThat(confirmedAgain.afterFound(FAILED, true, CONTRACT, NEXT_DAY).state())
+                .isEqualTo(REVERSED);
+    }
+
+    private static OutflowStatus confirmedAgainstFailure() {
+        return NONE.afterProof(FAILED, true, true, START).afterOperatorsConfirmRefund(CONTRACT, START);
+    }
+
     private static OutflowStatus shownTwice(OutflowStatus status) {
         return status.afterFound(SUCCEEDED, true, CONTRACT, START.plusSeconds(5))
                 .afterFound(SUCCEEDED, true, CONTRACT, NEXT_DAY);
