@@ -138,6 +138,15 @@ public record RefundHistory(
         return row.getCancelRequested() || (pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid());
     }
 
+    /**
+     * Whether operators' decisions treat the refund as cancelled: its cancel is stored as requested, or it is an unsent refund in review
+     * whose batch is cancelled. The batch's runner closes such a refund only a moment later, and a decision may come first.
+     */
+    public boolean isCancelledForOperators() {
+        return row.getCancelRequested()
+                || (facts().isBatchCancelled() && row.getFirstSentAt() == null && row.getReviewReason() != null);
+    }
+
     /** The observation with this id, which must be about this refund. */
     public Observation observation(long id) {
         return observations().stream()

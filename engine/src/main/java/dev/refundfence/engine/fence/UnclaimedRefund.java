@@ -94,7 +94,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
         // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
-        if (row.getCancelRequested() && refund.state() == RefundState.MANUAL_REVIEW) {
+        if (refund.history().isCancelledForOperators() && refund.state() == RefundState.MANUAL_REVIEW) {
             cancel();
             return;
         }

@@ -262,11 +262,7 @@ final class DecisionFactsReader {
                 row.getId(),
                 row.getAttempt(),
                 Jobs.amount(row),
-                // A cancelled batch's runner closes its unsent refunds only a moment later.
-                row.getCancelRequested()
-                        || (history.facts().isBatchCancelled()
-                                && row.getFirstSentAt() == null
-                                && row.getReviewReason() != null),
+                history.isCancelledForOperators(),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),
                 row.getSentRequest(),
