@@ -82,10 +82,11 @@ final class CrashRunner {
         String key = nextKey();
         Trap trap = new Trap(cell.place(), arrival -> isOf(key, arrival));
         pausePoints.respondWith(trap);
-        // After a lost reply, the ledger's webhook could complete the refund before its look-up has reached the place.
+        // After a lost or odd reply, the ledger's webhook could complete the refund before it has reached the place.
         Route route = cell.place().route();
+        boolean holdsWebhook = route == Route.REPLY_LOST || route == Route.ODD_AMOUNT;
         CompletableFuture<Void> request =
-                route == Route.REPLY_LOST ? refundRequest(route, key, "webhook_held") : refundRequest(route, key);
+                holdsWebhook ? refundRequest(route, key, "webhook_held") : refundRequest(route, key);
         PausePointServer.Arrival caught = trap.caught()
                 .copy()
                 .completeOnTimeout(null, REACH_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -95,7 +96,7 @@ final class CrashRunner {
             String story = "%s did not reach %s; it is %s, and its request is %s".formatted(key, cell, state, request);
             throw new IllegalStateException(story);
         }
-        if (route == Route.REPLY_LOST) {
+        if (holdsWebhook) {
             shop.ledger().clearFaults();
         }
         long since = System.nanoTime();
