@@ -103,7 +103,7 @@ public final class SendRules {
 
         // After a database failover. These come before any row that ends the refund, because a send that the database
         // has lost may have paid it.
-        onSend(DATABASE_IN_DOUBT,         SendRules::mayDatabaseLackCommits,  "the database may have lost commits"),
+        onSend(DATABASE_IN_DOUBT,         SendRules::lossCheckNote),
         onSend(LOOK_UP_FIRST,             SendRules::mustLookUpLostSend,      "the database may have lost a send"),
         onSend(WEBHOOK_GAP,               SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
         onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
@@ -339,8 +339,12 @@ public final class SendRules {
         return facts.pause() == null ? null : "paused: " + facts.pause();
     }
 
-    private boolean mayDatabaseLackCommits() {
-        return trust.check() != DatabaseTrust.LossCheck.PASSED;
+    private @Nullable String lossCheckNote() {
+        return switch (trust.check()) {
+            case PASSED -> null;
+            case OVERDUE -> "this instance's regular check of the database is overdue";
+            case RESTARTED, FAILED -> "the database may have lost commits";
+        };
     }
 
     private boolean isBlockedByWebhookGap() {

@@ -90,6 +90,14 @@ class SendRulesTest {
     }
 
     @Test
+    void a_late_check_of_the_database_stops_a_send_without_suggesting_a_failover() {
+        Refused refusal = SendRules.findReasonToStop(facts(List.of("check overdue"), PaymentRead.NOT_READ, Set.of()));
+
+        assertThat(refusal.reason()).isEqualTo(StopReason.DATABASE_IN_DOUBT);
+        assertThat(refusal.note()).contains("overdue").doesNotContain("lost");
+    }
+
+    @Test
     void a_refund_with_a_declined_send_is_held_for_the_turn_during_a_dispute_too() {
         var inFlight = new PaymentBooks.Refund(
                 OTHER,
@@ -178,7 +186,7 @@ class SendRulesTest {
                         : List.of(),
                 null,
                 new DatabaseTrust(
-                        facts.contains("new server") ? DatabaseTrust.LossCheck.FAILED : DatabaseTrust.LossCheck.PASSED,
+                        lossCheck(facts),
                         facts.contains("webhooks lost"),
                         facts.contains("send lost") ? new FailoverDoubt(yesterday, yesterday, false, true) : null,
                         null,
@@ -195,6 +203,13 @@ class SendRulesTest {
                 new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
                 new SendFacts.Payment(
                         books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
+    }
+
+    private static DatabaseTrust.LossCheck lossCheck(List<String> facts) {
+        if (facts.contains("new server")) {
+            return DatabaseTrust.LossCheck.FAILED;
+        }
+        return facts.contains("check overdue") ? DatabaseTrust.LossCheck.OVERDUE : DatabaseTrust.LossCheck.PASSED;
     }
 
     private static Money captured(List<String> facts) {
