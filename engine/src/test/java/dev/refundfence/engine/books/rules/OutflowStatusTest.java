@@ -283,6 +283,15 @@ class OutflowStatusTest {
                 .isEqualTo(REVERSED);
     }
 
+    @Test
+    void a_confirmation_against_a_failure_stands_at_once_where_no_look_up_could_check_it() {
+        OutflowStatus confirmed = NONE.afterProof(FAILED, true, true, START)
+                .afterOperatorsConfirmRefund(CONTRACT.with(LookupPromise.NONE), START);
+
+        assertThat(confirmed.state()).isEqualTo(CONFIRMED);
+        assertThat(confirmed.openHint()).isNull();
+    }
+
     private static OutflowStatus confirmedAgainstFailure() {
         return NONE.afterProof(FAILED, true, true, START).afterOperatorsConfirmRefund(CONTRACT, START);
     }
