@@ -23,7 +23,7 @@
     <!-- These two start the refunds' workflows. With refund-fence.transport=http, the shop needs neither. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${refundfence.version}</version></dependency>
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId><version>1.38.0</version></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <!-- Shows refunds that cannot be delivered, at /actuator/health. -->
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
     <dependency><groupId>com.mysql</groupId><artifactId>mysql-connector-j</artifactId><scope>runtime</scope></dependency>
