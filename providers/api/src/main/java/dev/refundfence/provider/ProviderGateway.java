@@ -222,6 +222,9 @@ public interface ProviderGateway {
             case ProviderOutcome.Unknown unknown
             when unknown.equals(RefundListSearch.TOO_LONG) ->
                 new PaymentRead.Described(any, null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
+            case ProviderOutcome.Unknown unknown ->
+                new PaymentRead.NoAnswer(
+                        new ProviderOutcome.NotSent("its refunds could not be listed: " + unknown.why()));
             case ProviderOutcome.NotSent notSent -> new PaymentRead.NoAnswer(notSent);
             default -> new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("its refunds could not be listed"));
         };

@@ -39,10 +39,13 @@ public final class LedgerGateway extends HttpGateway {
     private static final byte[] NO_BODY = {};
     private static final int MAX_PAGE_SIZE = 500;
 
+    /** Far larger than a page of 500 refunds with the longest ids. */
+    private static final int MAX_BODY_BYTES = 1024 * 1024;
+
     private final Signer signer;
 
     LedgerGateway(ProviderSettings settings, Signer signer) {
-        super(settings);
+        super(settings, MAX_BODY_BYTES);
         this.signer = signer;
     }
 

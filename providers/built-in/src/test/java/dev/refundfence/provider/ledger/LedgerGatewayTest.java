@@ -35,6 +35,8 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -164,7 +166,7 @@ class LedgerGatewayTest {
 
     @Test
     void an_answer_of_any_size_leaves_the_outcome_unknown() throws IOException {
-        assertThat(sent(answering(200, entry("OK", 1500) + " ".repeat(70_000))))
+        assertThat(sent(answering(200, entry("OK", 1500) + " ".repeat(1_100_000))))
                 .isEqualTo(new Unknown("body_too_large"));
     }
 
@@ -253,6 +255,37 @@ class LedgerGatewayTest {
                     gateway(server.address()).readPayment(query).read();
 
             assertThat(shown.captured().minor() + " " + shown.coverage()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void a_full_page_of_refunds_with_the_longest_ids_is_read() throws IOException {
+        String longest = "x".repeat(128);
+        String page = IntStream.range(0, 500)
+                .mapToObj(number -> LedgerSends.entry("OK", 1500)
+                        .replace(PROVIDER_KEY.value(), longest.substring(3) + (100 + number))
+                        .replace("wallet-1", longest)
+                        .replace("debit-1", longest))
+                .collect(Collectors.joining(",", "{\"items\":[", "]}"));
+
+        ProviderGateway.PaymentResult result = readDebitWhoseListIs(RawServer.answering(200, page));
+
+        assertThat(result.read()).isInstanceOf(PaymentRead.Described.class);
+        assertThat(result.refunds()).hasSize(500);
+    }
+
+    @Test
+    void a_list_that_cannot_be_read_says_why() throws IOException {
+        assertThat(readDebitWhoseListIs(RawServer.answering(502, "")).read())
+                .isEqualTo(new PaymentRead.NoAnswer(new NotSent("its refunds could not be listed: http_502")));
+    }
+
+    private static ProviderGateway.PaymentResult readDebitWhoseListIs(Reaction list) throws IOException {
+        String debit = LedgerSends.entry("OK", 0).replace("REFUND", "DEBIT");
+        try (RawServer server = new RawServer(RawServer.answering(200, debit), list)) {
+            return LedgerSends.gateway(server.address(), LedgerContract.DEFAULT)
+                    .readPayment(
+                            new PaymentQuery("ledger", "any", "wallet-1/debit-1", new Money(100, "TWD"), null, null));
         }
     }
 }
