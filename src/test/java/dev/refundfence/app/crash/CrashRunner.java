@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 final class CrashRunner {
 
     private static final long REACH_TIMEOUT_SECONDS = 180;
-    private static final String PAYMENT = "cells";
-    private static final String SETTLED = "cells-settled";
 
     private final Shop shop;
     private final RefundProbe probe;
@@ -47,9 +45,6 @@ final class CrashRunner {
         this.instances = List.copyOf(instances);
         this.pausePoints = pausePoints;
         this.faults = faults;
-        shop.capture(PAYMENT, 1_000_000_000, "TWD");
-        shop.capture(SETTLED, 1_000_000_000, "TWD");
-        shop.settle(SETTLED);
     }
 
     /** Discovers all places by running one undisturbed refund on each route. */
@@ -159,11 +154,18 @@ final class CrashRunner {
     }
 
     private CompletableFuture<Void> refundRequest(Route route, String key, String... extraFaults) {
+        // Beside an open refund of its payment it would queue, which adds a claim and its pause points. The payment has
+        // room for more, so that the ledger would not refuse a second payout.
+        String payment = "pay-" + key;
+        shop.capture(payment, 10_000, "TWD");
+        if (route == Route.REFUSED) {
+            shop.settle(payment);
+        }
         shop.ledger()
                 .inject(
                         key,
                         Stream.concat(route.faults(), Stream.of(extraFaults)).toArray(String[]::new));
-        NewRefund request = new NewRefund(key, route == Route.REFUSED ? SETTLED : PAYMENT, new Money(100, "TWD"));
+        NewRefund request = new NewRefund(key, payment, new Money(100, "TWD"));
         // The request may never return, because the accept step is among those that are crashed.
         return CompletableFuture.runAsync(() -> shop.refunds().request(request));
     }

@@ -42,7 +42,7 @@ class RateLimitIT {
     private Stack stack;
     private Shop shop;
     private List<Instance> instances;
-    // Many, so that they compete for their payment's lock. A busy machine meets a limit (docs/explanation/limits.md).
+    // Many, so that they compete for their payment's lock.
     private int refundsPerPayment = 500;
 
     @BeforeEach

@@ -78,22 +78,32 @@ class SilentProviderIT {
 
     @Test
     void refunds_of_one_provider_close_while_all_calls_to_another_hang() throws InterruptedException {
-        stripe.capture("pi_silent", SILENT, "eur");
-        shop.register(
-                "silent", new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent"), new Money(SILENT, "EUR"));
-        shop.capture("other", OTHERS, "EUR");
+        for (int i = 0; i < SILENT; i++) {
+            stripe.capture("pi_silent" + i, 100, "eur");
+            shop.register(
+                    "silent-" + i,
+                    new Payment.ProviderRef("stripe", StripeAccount.NAME, "pi_silent" + i),
+                    new Money(100, "EUR"));
+        }
+        IntStream.range(0, OTHERS).forEach(i -> shop.capture("other-" + i, 1, "EUR"));
         observer.respondWith(this::silence);
 
         asks("silent", SILENT);
         assertThat(hanging.await(2, TimeUnit.MINUTES)).as("all calls hang").isTrue();
         asks("other", OTHERS);
         IntStream.range(0, OTHERS).forEach(i -> shop.awaitState("other-" + i, "succeeded"));
-        assertThat(stripe.paidOrPendingAmounts("pi_silent")).isEmpty();
+        assertThat(refundsAtStripe()).containsOnly(0);
 
         speaks.countDown();
         shop.awaitIdle();
         assertThat(shop.count("succeeded")).isEqualTo(SILENT + OTHERS);
-        assertThat(stripe.paidOrPendingAmounts("pi_silent")).hasSize(SILENT);
+        assertThat(refundsAtStripe()).containsOnly(1);
+    }
+
+    /** For each of the silent provider's payments, how many refunds it has. */
+    private IntStream refundsAtStripe() {
+        return IntStream.range(0, SILENT)
+                .map(i -> stripe.paidOrPendingAmounts("pi_silent" + i).size());
     }
 
     /** Holds each call to the silent provider just before its first byte, where no time-out ends it. */
@@ -105,9 +115,10 @@ class SilentProviderIT {
         return "go";
     }
 
-    private void asks(String payment, int refunds) throws InterruptedException {
+    /** Each refund has its own payment, because only a few of one payment are in progress at a time. */
+    private void asks(String name, int refunds) throws InterruptedException {
         List<Callable<Acceptance>> requests = IntStream.range(0, refunds)
-                .mapToObj(i -> new NewRefund(payment + "-" + i, payment, new Money(1, "EUR")))
+                .mapToObj(i -> new NewRefund(name + "-" + i, name + "-" + i, new Money(1, "EUR")))
                 .<Callable<Acceptance>>map(request -> () -> shop.refunds().request(request))
                 .toList();
         try (ExecutorService callers = Executors.newFixedThreadPool(CALLERS)) {

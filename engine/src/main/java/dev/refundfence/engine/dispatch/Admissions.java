@@ -444,13 +444,20 @@ public final class Admissions implements Claims.RateLimiter {
             }
 
             void selectWork(DSLContext sql) {
+                if (queuesWithRoom().isEmpty()) {
+                    return;
+                }
+                var inProgress = new RefundsInProgress(sql, name, provider.account.account(), limit.now());
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
                     Deque<Work> page =
                             pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
-                    if (!page.isEmpty()) {
-                        Work work = page.remove();
+                    Work work = page.poll();
+                    while (work instanceof AdmittedRefund refund && !inProgress.tryToAdd(refund.request())) {
+                        work = page.poll();
+                    }
+                    if (work != null) {
                         add(work);
                         if (openBreaker != null && CircuitBreaker.stops(queue.lane())) {
                             probe = (AdmittedRefund) work;
@@ -471,7 +478,10 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
 
-            /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
+            /**
+             * Reads a page that is larger than this round can admit. A used-up page thus shows that the queue has no more due work, or that
+             * it waits for one payment's {@link RefundsInProgress}. In both cases new refunds may skip the queue.
+             */
             private List<Work> readDueWork(DSLContext sql, WorkQueue queue) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;

@@ -706,7 +706,9 @@ public final class RefundIntake {
 
     private void queueOrStartWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE));
-        if (admissions == null) {
+        // Beside another open refund it queues, because only the dispatcher limits how many of one payment are in
+        // progress.
+        if (admissions == null || payment.getReservedMinor() > 0) {
             return;
         }
         Permits permits = admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);

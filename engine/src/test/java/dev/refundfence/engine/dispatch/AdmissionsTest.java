@@ -411,6 +411,47 @@ class AdmissionsTest {
         assertThat(started).containsExactly(first);
     }
 
+    @Test
+    void a_new_refund_queues_while_another_of_its_payment_is_open() {
+        List<ValidRefundRequest> started = new ArrayList<>();
+        RefundIntake intake = startingAtOnce(started::add);
+        String payment = store.payment();
+        ValidRefundRequest first = StoreFixture.request(payment, 1_500);
+        admissions.admitDueWork();
+
+        intake.accept(first);
+        balances.returnPermits(new Permits(LEDGER, 1));
+        intake.accept(StoreFixture.request(payment, 1_000));
+
+        assertThat(started).containsExactly(first);
+        assertThat(admitted()).hasSize(1);
+    }
+
+    @Test
+    void only_a_few_refunds_of_one_payment_are_in_progress_at_a_time() {
+        limit(25);
+        List<Long> many = accept("shop", "many", 20, false);
+        int most = RefundsInProgress.MAX_PER_PAYMENT;
+
+        List<Admissions.AdmittedRefund> first = admitted();
+        assertThat(first).extracting(Admissions.AdmittedRefund::jobId).isEqualTo(many.subList(0, most));
+        List<Long> other = accept("kiosk", "other", 1, false);
+        timePasses();
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).isEqualTo(other);
+
+        List<Fence> claims = first.stream().map(work -> claim(work).fence()).toList();
+        timePasses();
+        assertThat(admitted()).as("claimed refunds count too").isEmpty();
+
+        store.conclude(claims.getFirst(), NextAction.SEND, StoreFixture.succeeded(claims.getFirst()));
+        timePasses();
+        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(many.get(most));
+
+        store.rows.leaseIsOver(claims.getLast().jobId());
+        timePasses();
+        assertThat(admitted()).as("an expired claim makes room").hasSize(1);
+    }
+
     private RefundIntake startingAtOnce(Consumer<ValidRefundRequest> start) {
         return new RefundIntake(
                 store.transactions,

@@ -1,0 +1,53 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
+import dev.refundfence.engine.types.Lane;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+
+/**
+ * Counts, for one round of the dispatcher, how many refunds of each payment are admitted or claimed. Each step of a refund takes its
+ * payment's lock, and holds a database connection while it waits. So of 500 due refunds of one payment only {@link #MAX_PER_PAYMENT} are in
+ * progress at a time; more would only wait for each other, and leave no connection to other payments. Not thread-safe.
+ */
+final class RefundsInProgress {
+
+    static final int MAX_PER_PAYMENT = 8;
+
+    private record PaymentKey(String caller, String paymentId) {}
+
+    private final Map<PaymentKey, Integer> counts = new HashMap<>();
+
+    /** Leaves out admissions and claims that have expired by {@code now}, because nobody works on those refunds. */
+    RefundsInProgress(DSLContext sql, String provider, String account, Instant now) {
+        Condition unexpired = DSL.and(
+                REFUND_JOBS.PROVIDER.eq(provider),
+                REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
+                REFUND_JOBS.DUE_AT.gt(now));
+        sql.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
+                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
+                .where(unexpired, REFUND_JOBS.LANE.eq(Lane.ADMITTED))
+                .union(DSL.select(REFUND_JOBS.ID, REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID)
+                        .from(REFUND_JOBS.forceIndex("ix_refund_jobs_provider_state"))
+                        .where(unexpired, REFUND_JOBS.STATE.eq(RefundState.RUNNING)))
+                .forEach(row -> counts.merge(new PaymentKey(row.value2(), row.value3()), 1, Integer::sum));
+    }
+
+    /** Counts the refund as in progress, unless its payment has no room for another. */
+    boolean tryToAdd(ValidRefundRequest refund) {
+        var payment = new PaymentKey(refund.key().caller().value(), refund.paymentId());
+        int count = counts.getOrDefault(payment, 0);
+        if (count >= MAX_PER_PAYMENT) {
+            return false;
+        }
+        counts.put(payment, count + 1);
+        return true;
+    }
+}
