@@ -140,6 +140,8 @@ class RateLimitIT {
 
     @Test
     void refunds_that_start_at_once_and_refunds_that_queue_share_one_rate_limit() {
+        // Only the sole open refund of a payment may start at once.
+        refundsPerPayment = 1;
         ask("burst", BACKLOG);
         shop.awaitIdle();
 
