@@ -1,4 +1,5 @@
 -- From 0.1.0 to 0.2. All instances must be stopped, which Schema checks: 0.1.0 cannot read what this version writes.
+-- This file was released with version 0.2.0 and never changes. Change a table in a new migration (CONTRIBUTING.md).
 -- The jooq comments hide changes of data from the code generator.
 
 /* [jooq ignore start] */
