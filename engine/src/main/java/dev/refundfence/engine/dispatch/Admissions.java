@@ -451,11 +451,13 @@ public final class Admissions implements Claims.RateLimiter {
                 Map<WorkQueue, Deque<Work>> pages = new HashMap<>();
                 for (List<WorkQueue> queues = queuesWithRoom(); !queues.isEmpty(); queues = queuesWithRoom()) {
                     WorkQueue queue = provider.roundRobin.next(queues);
-                    Deque<Work> page =
-                            pages.computeIfAbsent(queue, unread -> new ArrayDeque<>(readDueWork(sql, unread)));
+                    Deque<Work> page = pages.computeIfAbsent(
+                            queue, unread -> new ArrayDeque<>(readDueWork(sql, unread, inProgress)));
                     Work work = page.poll();
-                    while (work instanceof AdmittedRefund refund && !inProgress.tryToAdd(refund.request())) {
-                        work = page.poll();
+                    if (work instanceof AdmittedRefund refund && !inProgress.tryToAdd(refund)) {
+                        // This round has filled the refund's payment. The next page leaves that payment out.
+                        pages.remove(queue);
+                        continue;
                     }
                     if (work != null) {
                         add(work);
@@ -478,18 +480,17 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
 
-            /**
-             * Reads a page that is larger than this round can admit. A used-up page thus shows that the queue has no more due work, or that
-             * it waits for one payment's {@link RefundsInProgress}. In both cases new refunds may skip the queue.
-             */
-            private List<Work> readDueWork(DSLContext sql, WorkQueue queue) {
+            /** Reads a page that is larger than this round can admit, so that a used-up page shows that the queue has no more due work. */
+            private List<Work> readDueWork(DSLContext sql, WorkQueue queue, RefundsInProgress inProgress) {
                 double room = queue.lane() == Lane.NO_CALL ? MAX_UNCLAIMED : bucket.permits() + 1;
                 int size = (int) Math.min(room, MAX_UNCLAIMED) + 1;
-                return queue.isOutflowQueue() ? readDueLookUps(sql, queue, size) : lockDueRefunds(sql, queue, size);
+                return queue.isOutflowQueue()
+                        ? readDueLookUps(sql, queue, size)
+                        : lockDueRefunds(sql, queue, size, inProgress);
             }
         }
 
-        private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size) {
+        private List<Work> lockDueRefunds(DSLContext sql, WorkQueue queue, int size, RefundsInProgress inProgress) {
             return sql.select(
                             REFUND_JOBS.ID,
                             REFUND_JOBS.CALLER,
@@ -504,6 +505,7 @@ public final class Admissions implements Claims.RateLimiter {
                             PAYMENT_HAS_REFUNDED_MONEY)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(latestAdmissibleDueAt(queue)))
+                    .and(inProgress.canBeAdded())
                     .orderBy(REFUND_JOBS.DUE_AT)
                     .limit(size)
                     .forUpdate()

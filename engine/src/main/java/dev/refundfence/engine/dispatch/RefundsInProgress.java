@@ -4,9 +4,10 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -24,6 +25,7 @@ final class RefundsInProgress {
     private record PaymentKey(String caller, String paymentId) {}
 
     private final Map<PaymentKey, Integer> counts = new HashMap<>();
+    private final List<Long> addedJobIds = new ArrayList<>();
 
     /** Leaves out admissions and claims that have expired by {@code now}, because nobody works on those refunds. */
     RefundsInProgress(DSLContext sql, String provider, String account, Instant now) {
@@ -41,13 +43,30 @@ final class RefundsInProgress {
     }
 
     /** Counts the refund as in progress, unless its payment has no room for another. */
-    boolean tryToAdd(ValidRefundRequest refund) {
-        var payment = new PaymentKey(refund.key().caller().value(), refund.paymentId());
+    boolean tryToAdd(Admissions.AdmittedRefund refund) {
+        var payment = new PaymentKey(
+                refund.request().key().caller().value(), refund.request().paymentId());
         int count = counts.getOrDefault(payment, 0);
         if (count >= MAX_PER_PAYMENT) {
             return false;
         }
         counts.put(payment, count + 1);
+        addedJobIds.add(refund.jobId());
         return true;
+    }
+
+    /**
+     * Selects the rows of {@code refund_jobs} that this round has not added yet, and whose payment has room. No index helps, so a query of
+     * a queue steps over the due refunds of a full payment one by one.
+     */
+    Condition canBeAdded() {
+        var fullPayments = counts.entrySet().stream()
+                .filter(entry -> entry.getValue() >= MAX_PER_PAYMENT)
+                .map(entry -> DSL.row(entry.getKey().caller(), entry.getKey().paymentId()))
+                .toList();
+        return REFUND_JOBS
+                .ID
+                .notIn(addedJobIds)
+                .and(DSL.row(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID).notIn(fullPayments));
     }
 }

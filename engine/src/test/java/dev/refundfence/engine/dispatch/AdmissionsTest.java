@@ -428,16 +428,18 @@ class AdmissionsTest {
     }
 
     @Test
-    void only_a_few_refunds_of_one_payment_are_in_progress_at_a_time() {
-        limit(25);
+    void only_a_few_refunds_of_one_payment_are_in_progress_and_other_payments_pass_the_rest() {
+        limit(100);
         List<Long> many = accept("shop", "many", 20, false);
+        long other = accept("shop", "other", 1, false).getFirst();
         int most = RefundsInProgress.MAX_PER_PAYMENT;
 
         List<Admissions.AdmittedRefund> first = admitted();
-        assertThat(first).extracting(Admissions.AdmittedRefund::jobId).isEqualTo(many.subList(0, most));
-        List<Long> other = accept("kiosk", "other", 1, false);
-        timePasses();
-        assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).isEqualTo(other);
+        assertThat(first)
+                .extracting(Admissions.AdmittedRefund::jobId)
+                .hasSize(most + 1)
+                .containsAll(many.subList(0, most))
+                .endsWith(other);
 
         List<Fence> claims = first.stream().map(work -> claim(work).fence()).toList();
         timePasses();
@@ -447,7 +449,7 @@ class AdmissionsTest {
         timePasses();
         assertThat(admitted()).extracting(Admissions.AdmittedRefund::jobId).containsExactly(many.get(most));
 
-        store.rows.leaseIsOver(claims.getLast().jobId());
+        store.rows.leaseIsOver(claims.get(1).jobId());
         timePasses();
         assertThat(admitted()).as("an expired claim makes room").hasSize(1);
     }
@@ -519,12 +521,12 @@ class AdmissionsTest {
         try (StoreFixture large = StoreFixture.on(DatabaseServer.shared());
                 HikariDataSource one = Databases.pool(large.login(), "one", 1)) {
             long like = large.accepted();
-            // 4,096 each: due, due next month, and closed.
+            // 4,096 each: due, due next month, and closed. Each has its own payment.
             large.rows.execute("""
                     INSERT INTO refund_jobs (caller, operation_key, request_hash, payment_id, provider, provider_account, provider_key,
                         amount_minor, currency, state, next_action, lane, next_run_at, created_at, updated_at, closed_at)
                     WITH RECURSIVE number (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM number WHERE n < 64)
-                    SELECT caller, UUID(), request_hash, payment_id, provider, provider_account, UUID(), amount_minor, currency, kind.state,
+                    SELECT caller, UUID(), request_hash, UUID(), provider, provider_account, UUID(), amount_minor, currency, kind.state,
                         next_action, kind.lane, UTC_TIMESTAMP(6) + INTERVAL due HOUR, created_at, updated_at, IF(due IS NULL, created_at, NULL)
                     FROM refund_jobs, number, number more, (SELECT 'ready' AS state, 'bulk' AS lane, -1 AS due
                         UNION SELECT 'ready', 'poll', 720 UNION SELECT 'cancelled', 'no_call', NULL) kind""");
