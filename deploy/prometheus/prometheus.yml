@@ -12,3 +12,9 @@ scrape_configs:
     metrics_path: /actuator/prometheus
     static_configs:
       - targets: ["application:8081"]
+
+# Prometheus only raises alerts. To have them delivered, run an Alertmanager, and name it here:
+# alerting:
+#   alertmanagers:
+#     - static_configs:
+#         - targets: ["127.0.0.1:9093"]
