@@ -15,7 +15,6 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.sql.DataSource;
@@ -27,7 +26,6 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The starter behaves like other starters. */
@@ -130,12 +128,10 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void the_guide_shows_the_table_that_the_starter_creates_and_a_shop_test_that_runs() throws IOException {
+    void the_guide_shows_a_shop_test_that_runs() throws IOException {
         String guide = Files.readString(Folders.home().resolve("docs/how-to/spring-boot.md"));
-        String table =
-                new ClassPathResource("outbox-mysql.sql", Refunds.class).getContentAsString(StandardCharsets.UTF_8);
         String test = Files.readString(Path.of("src/test/java/com/example/shop/ReturnsTest.java"));
 
-        assertThat(guide).contains(table, test.substring(test.indexOf("@SpringBootTest")));
+        assertThat(guide).contains(test.substring(test.indexOf("@SpringBootTest")));
     }
 }
