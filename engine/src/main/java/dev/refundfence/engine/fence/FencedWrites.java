@@ -47,6 +47,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -168,11 +169,18 @@ public final class FencedWrites {
     private static ProviderOutcome combinedOutcome(LockedRefund refund, ProviderContract contract) {
         RefundHistory history = refund.history();
         List<Observation> observations = history.observationsOfCurrentKey();
-        if (observations.stream().anyMatch(observation -> !observation.isProof())) {
+        List<String> hintedIds = observations.stream()
+                .filter(observation -> !observation.isProof())
+                .flatMap(hint -> Stream.ofNullable(hint.providerRefundId()))
+                .toList();
+        if (!hintedIds.isEmpty()) {
+            // By id and not by payment, because a correction of the payment's id takes its outflows off it.
             Set<String> refuted = refund.sql
                     .select(OUTFLOWS.REFERENCE)
                     .from(OUTFLOWS)
-                    .where(Outflows.ofPayment(refund.row.getCaller(), refund.row.getPaymentId()))
+                    .where(Outflows.ofAccount(
+                            refund.row.getProvider(), refund.row.getProviderAccount(), OutflowKind.REFUND))
+                    .and(OUTFLOWS.REFERENCE.in(hintedIds))
                     .and(OUTFLOWS.STATE.eq(OutflowState.REVERSED))
                     .fetchSet(OUTFLOWS.REFERENCE);
             observations = observations.stream()

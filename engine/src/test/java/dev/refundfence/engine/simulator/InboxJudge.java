@@ -38,7 +38,8 @@ final class InboxJudge {
                     .findFirst();
             if (doubt.isEmpty()) {
                 if (!violations.excuseIf(story.isArchetype() && truth.hasTrouble, Excuse.BARE_CONTRACT)
-                        && !violations.excuseIf(awaitsCheckOfReturn(open, plan), Excuse.REPORT_UNCHECKED)) {
+                        && !violations.excuseIf(awaitsCheckOfReturn(open, plan), Excuse.REPORT_UNCHECKED)
+                        && !violations.excuseIf(awaitsCheckOfHistory(open, plan), Excuse.REPORT_UNCHECKED)) {
                     violations.add("P1 a person is asked without a doubt that explains it: " + open.reason(), detail);
                 }
             } else if (hasCause(open, request, plan)) {
@@ -82,6 +83,16 @@ final class InboxJudge {
         return open.reason().equals("exceeds_refundable")
                 && truth.hasReturn
                 && (plan.unchecked().contains(open.payment()) || truth.workerIsStalled);
+    }
+
+    /**
+     * For example, the shop declares the old refund that has sent 30 to review, while the read that a second old refund has asked for is
+     * still due. No send may precede that read, and it ends the review.
+     */
+    private boolean awaitsCheckOfHistory(Case open, Plan plan) {
+        return open.reason().equals("refunded_outside")
+                && truth.hasPayout(open.payment(), payout -> payout.isHistory)
+                && plan.unchecked().contains(open.payment());
     }
 
     /** For example, a dispute can explain {@code paid_twice}, but not {@code pending_too_long}. */
