@@ -428,6 +428,18 @@ class AdmissionsTest {
     }
 
     @Test
+    void a_round_that_fills_a_payment_admits_no_earlier_refund_a_second_time() {
+        limit(100);
+        long earlier = accept("shop", "earlier", 1, false).getFirst();
+        accept("shop", "many", 20, false);
+
+        assertThat(admitted())
+                .extracting(Admissions.AdmittedRefund::jobId)
+                .containsOnlyOnce(earlier)
+                .hasSize(RefundsInProgress.MAX_PER_PAYMENT + 1);
+    }
+
+    @Test
     void only_a_few_refunds_of_one_payment_are_in_progress_and_other_payments_pass_the_rest() {
         limit(100);
         List<Long> many = accept("shop", "many", 20, false);
