@@ -41,11 +41,6 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_transitions WHERE to_state = 'manual_review'");
     }
 
-    /** Counts the provider calls that were begun, but whose worker died before it recorded a result. */
-    long countCallsWithoutResult() {
-        return count("refund_attempts WHERE called_at IS NOT NULL AND outcome IS NULL");
-    }
-
     /** Whether a send has been waiting for its reply for over a second. */
     boolean isWaitingForSlowReply() {
         return count("refund_attempts WHERE kind = 'send' AND outcome IS NULL AND ended_at IS NULL"
@@ -73,9 +68,25 @@ final class ApplicationTables implements AutoCloseable {
         return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
     }
 
-    /** Counts the provider calls that were begun, by kind: {@code send} requests a refund, and {@code reconcile} looks its outcome up. */
-    Map<String, Long> countProviderCallsByKind() {
-        return queryCounts("SELECT kind, COUNT(*) FROM refund_attempts WHERE called_at IS NOT NULL GROUP BY kind");
+    /**
+     * Counts the refunds by their state and their provider calls, as in {@code succeeded: send (unknown), look-up (succeeded)}, the
+     * commonest first. A look-up that only repeats the previous call's result is left out, and a call whose worker died is "cut off".
+     */
+    Map<String, Long> countRefundsByCourse() {
+        return queryCounts("""
+                WITH calls AS (
+                    SELECT job_id, attempt, kind,
+                        CONCAT(IF(kind = 'send', 'send', 'look-up'), ' (', REPLACE(COALESCE(outcome, 'cut off'), '_', ' '), ')') AS label
+                    FROM refund_attempts WHERE called_at IS NOT NULL),
+                steps AS (
+                    SELECT calls.*, LAG(label) OVER (PARTITION BY job_id ORDER BY attempt) AS previous FROM calls),
+                courses AS (
+                    SELECT CONCAT(j.state, ': ', GROUP_CONCAT(s.label ORDER BY s.attempt SEPARATOR ', ')) AS course
+                    FROM steps s JOIN refund_jobs j ON j.id = s.job_id
+                    WHERE s.kind = 'send' OR NOT s.label <=> s.previous
+                    GROUP BY j.id, j.state)
+                SELECT course, COUNT(*) FROM courses GROUP BY course ORDER BY COUNT(*) DESC, course
+                """);
     }
 
     /** That refund's calls and their results, as in {@code attempt 2: look-up, succeeded}. */

@@ -88,7 +88,8 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                     provider.returnedByPayment(payments),
                     tables.recordedAsPaidByPayment(),
                     tables.countRefundsByState());
-            printFaultsAndCallCounts(scenarios, injectionCounts.iterator(), tables);
+            printFaults(scenarios, injectionCounts.iterator());
+            printCourses(tables.countRefundsByCourse());
             submitted.printRefusals(out);
             report.print(out);
             return report.passed();
@@ -204,31 +205,28 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private void printFaultsAndCallCounts(
-            List<FaultScenario> scenarios, Iterator<Long> injectionCounts, ApplicationTables tables) {
-        out.printf("%nWhat went wrong, how often, and what became of it%n");
+    private void printFaults(List<FaultScenario> scenarios, Iterator<Long> injectionCounts) {
+        out.printf("%nWhat went wrong, and how often. One refund can meet several faults.%n");
         for (FaultScenario scenario : scenarios) {
             long times = scenario.faults().stream()
                     .mapToLong(fault -> injectionCounts.next())
                     .min()
                     .orElse(0);
-            printRow(times, scenario.description(), scenario.outcome());
+            printRow(times, scenario.description());
         }
         if (kill) {
-            printRow(
-                    1,
-                    "kill of the application",
-                    "calls that lost their reply by it, and were looked up: " + tables.countCallsWithoutResult());
+            printRow(1, "kill of the application");
         }
-        Map<String, Long> calls = tables.countProviderCallsByKind();
-        out.printf(
-                Locale.ROOT,
-                "The provider was called for %d sends and %d look-ups. One refund can meet several faults.%n",
-                calls.getOrDefault("send", 0L),
-                calls.getOrDefault("reconcile", 0L));
     }
 
-    private void printRow(long times, String what, String then) {
-        out.printf(Locale.ROOT, "  %4d  %-38s %s%n", times, what, then);
+    private void printCourses(Map<String, Long> refundsByCourse) {
+        out.printf("%nHow the refunds ended, and the calls that we recorded for them%n");
+        refundsByCourse.forEach((course, refunds) -> printRow(refunds, course));
+        out.println(
+                "A second send has the first one's key. What no call has told us came from a webhook or an operator.");
+    }
+
+    private void printRow(long count, String text) {
+        out.printf(Locale.ROOT, "  %4d  %s%n", count, text);
     }
 }

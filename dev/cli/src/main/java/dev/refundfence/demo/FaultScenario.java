@@ -13,11 +13,8 @@ import java.util.stream.Collectors;
  *
  * @param faults the faults that are injected together, in the JSON form of {@code docs/reference/ledger.md}
  * @param description the failure, as the demo's report describes it
- * @param outcome what becomes of the refund, for the same report
  */
-record FaultScenario(List<Map<String, Object>> faults, String description, String outcome) {
-
-    private static final String LOOKED_UP_OUTCOME = "looked up, not sent again";
+record FaultScenario(List<Map<String, Object>> faults, String description) {
 
     // Delays the provider's reply beyond the application's read time-out.
     private static final int LATE_REPLY_MILLIS = 4_000;
@@ -27,20 +24,18 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
     // running.
     private static final int LATER_RETURN_MILLIS = 5_000;
 
-    private FaultScenario(Map<String, Object> fault, String description, String outcome) {
-        this(List.of(fault), description, outcome);
+    private FaultScenario(Map<String, Object> fault, String description) {
+        this(List.of(fault), description);
     }
 
     /** The scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}. */
     static List<FaultScenario> forProviderWithKeys(
             List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
-                new FaultScenario(
-                        Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved", LOOKED_UP_OUTCOME),
+                new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved"),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 37),
-                        "answers that came too late",
-                        LOOKED_UP_OUTCOME)));
+                        "answers that came too late")));
         List<String> single = paymentsWithOneRefund(requests, payments);
         if (single.size() >= 5) {
             scenarios.addAll(oneTimeScenarios(single));
@@ -50,27 +45,16 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                 : scenarios.stream()
                         .filter(scenario ->
                                 !"hide".equals(scenario.faults().getFirst().get("do")))
-                        .map(FaultScenario::rewordedForProviderWithoutLookUp)
                         .toList();
     }
 
     /** The scenarios for a provider without idempotency keys, which can only be asked how much of a payment is refunded in total. */
     static List<FaultScenario> forProviderWithoutKeys() {
-        String recognised = "told by the rise of the payment's total";
         return List.of(
-                new FaultScenario(
-                        Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved", recognised),
+                new FaultScenario(Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved"),
                 new FaultScenario(
                         Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 17),
-                        "answers that came too late",
-                        recognised));
-    }
-
-    private FaultScenario rewordedForProviderWithoutLookUp() {
-        String recognised = outcome.replace(LOOKED_UP_OUTCOME, "told by its webhook, or by a resend with the same key")
-                .replace("a look-up", "its webhook")
-                .replace("looked up, and never booked: failed", "told by two webhooks: failed or returned");
-        return new FaultScenario(faults, description, recognised);
+                        "answers that came too late"));
     }
 
     private static List<FaultScenario> oneTimeScenarios(List<String> debits) {
@@ -79,16 +63,13 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                         List.of(
                                 Map.of("do", "hide", "ms", HIDE_REFUND_MILLIS, "for_ref_tx", debits.get(0), "times", 1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(0), "times", 1)),
-                        "reply cut, and hidden from look-ups",
-                        "looked up until it was shown"),
+                        "reply cut, and hidden from look-ups"),
                 new FaultScenario(
                         Map.of("do", "wrong_amount", "by_minor", 1, "for_ref_tx", debits.get(1), "times", 1),
-                        "answer with a wrong amount",
-                        "stopped, and booked as a look-up showed it"),
+                        "answer with a wrong amount"),
                 new FaultScenario(
                         Map.of("do", "return", "ms", LATER_RETURN_MILLIS, "for_ref_tx", debits.get(2), "times", 1),
-                        "refund whose money came back",
-                        "returned: the payment can be refunded again"),
+                        "refund whose money came back"),
                 new FaultScenario(
                         List.of(
                                 Map.of(
@@ -101,14 +82,12 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                                         "times",
                                         1),
                                 Map.of("do", "cut_reply", "for_ref_tx", debits.get(3), "times", 1)),
-                        "reply cut, and the money back at once",
-                        "looked up, and never booked: failed"),
+                        "reply cut, and the money back at once"),
                 // The 502 is tied to one payment. If it hit every n-th request, it could replace a reply that one of
                 // the scenarios above needs.
                 new FaultScenario(
                         Map.of("do", "answer_502", "for_ref_tx", debits.get(4), "times", 1),
-                        "\"502\" for what was carried out",
-                        LOOKED_UP_OUTCOME));
+                        "\"502\" for what was carried out"));
     }
 
     /** The provider's ids of the payments with exactly one refund, so that a fault for such a payment affects only that refund. */
@@ -139,8 +118,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description, Strin
                                 1),
                         Map.of("do", "hide", "for_ref_tx", payment.idAtProvider(), "times", 1),
                         Map.of("do", "webhook_never", "for_ref_tx", payment.idAtProvider())),
-                "answer with a wrong amount",
-                "waits for a person");
+                "answer with a wrong amount");
     }
 
     boolean simulatesBankReturn() {

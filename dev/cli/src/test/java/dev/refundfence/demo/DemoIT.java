@@ -36,6 +36,7 @@ class DemoIT {
                 .containsPattern("[1-9]\\d* +answers that came too late")
                 .containsPattern("[1-9]\\d* +\"502\" for what was carried out")
                 .containsPattern("1 +kill of the application")
+                .containsPattern("[1-9]\\d* +succeeded: send \\(unknown\\)")
                 .contains(": exceeds_refundable", ": currency_mismatch")
                 .containsPattern("1 +reply cut, and hidden from look-ups")
                 .containsPattern("1 +answer with a wrong amount")

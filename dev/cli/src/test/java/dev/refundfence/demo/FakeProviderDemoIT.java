@@ -115,8 +115,7 @@ class FakeProviderDemoIT {
                     .map(paid -> RefundRequest.of(
                             stack.caller().caller(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
                     .toList();
-            var lost = new FaultScenario(
-                    List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider, "");
+            var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider);
 
             var said = new ByteArrayOutputStream();
             boolean clean = new FaultDemo(stack, shop, false, new PrintStream(said, true, StandardCharsets.UTF_8))
