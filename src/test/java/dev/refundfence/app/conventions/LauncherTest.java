@@ -25,7 +25,7 @@ class LauncherTest {
         Process launcher = run("refund-everything");
 
         assertThat(text(launcher))
-                .contains("there is no command refund-everything", "usage: ./refunds")
+                .contains("there is no command refund-everything", "./refunds --help")
                 .doesNotContain("JDK", "building");
         assertThat(launcher.waitFor()).isEqualTo(2);
     }
