@@ -99,6 +99,8 @@ final class CrashRunner {
         probe.awaitRest(key);
         double seconds = Duration.ofNanos(System.nanoTime() - since).toMillis() / 1000.0;
         faults.awaitRepair();
+        // A cut hits the test's own connections too.
+        shop.reconnect();
         // Wait again, because a webhook may have reopened the review meanwhile.
         Records records = new Records(probe.awaitRest(key), shop.ledger().moved(key), logs.blocked(key));
         return new Outcome(cell, seconds, records);

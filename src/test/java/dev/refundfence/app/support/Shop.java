@@ -417,6 +417,11 @@ public final class Shop implements AutoCloseable {
 
     record Item(long refunded_minor) {}
 
+    /** Replaces the shop's database connections after a fault. The pool does not check a connection that was used in the last 500 ms. */
+    public void reconnect() {
+        pool.getHikariPoolMXBean().softEvictConnections();
+    }
+
     @Override
     public void close() {
         stubs.shutdown();
