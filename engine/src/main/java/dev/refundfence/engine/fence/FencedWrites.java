@@ -373,9 +373,12 @@ public final class FencedWrites {
                         origin(refund, Origin.Grade.PROOF, earlier || contract.isFailureFinal()));
             }
         }
-        // The policy fails a refund only when no send can still be executed, so no newer report can contradict this
-        // failure.
+        // Where a provider may retry a failed refund, an earlier report of the failure becomes the last word only now
+        // that no send can still be executed. Any other failure took full effect when it was stored. Applying it again
+        // would let a worker that has stalled since then overwrite newer proof that the refund was paid after all.
         if (decision instanceof Decision.Fail
+                && !contract.isFailureFinal()
+                && !(refund.history().outcomeOfNewestClaim() instanceof ProviderOutcome.Failed)
                 && combinedOutcome(refund, contract) instanceof ProviderOutcome.Failed failed) {
             applyToOutflow(refund, failed, origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal()));
         }
