@@ -196,6 +196,10 @@ public final class EvidenceApplier {
         } else if (outcome instanceof ProviderOutcome.Ambiguous(List<String> candidates)) {
             List<String> payment = List.of(refund.payment.row().getProviderPaymentId());
             for (String candidate : candidates) {
+                // A hint would have it confirmed again, which wakes this refund for the same unclear look-up.
+                if (isProvenToHaveLeft(refund.sql, origin, candidate)) {
+                    continue;
+                }
                 var possibleRefund = new ReportedRefund(candidate, payment, null, ReportedRefund.Status.PENDING);
                 applyReport(refund.sql, null, possibleRefund, origin.with(Origin.Grade.HINT), outcome);
             }
@@ -212,6 +216,11 @@ public final class EvidenceApplier {
             Origin hint = refund.payment.origin(origin.source(), Origin.Grade.HINT, true);
             applyReport(refund.sql, refund, unclear, hint, outcome);
         }
+    }
+
+    private static boolean isProvenToHaveLeft(DSLContext sql, Origin origin, String providerRefundId) {
+        OutflowsRecord row = Outflows.findRefund(sql, origin.provider(), origin.account(), providerRefundId);
+        return row != null && Outflows.toOutflow(row).status().proven() == ReportedRefund.Status.SUCCEEDED;
     }
 
     /**
