@@ -100,7 +100,21 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 || mayHaveSameAmount(outflow)
                 || books.unreversedOutflowsOf(refund).stream()
                         .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
-                || !outflow.predates(books.firstRequestedAt(refund));
+                || !outflow.predates(books.firstRequestedAt(refund))
+                || books.refunds().stream()
+                        .anyMatch(other ->
+                                mayRepeatOpenRequestOfOperator(other) && !outflow.predates(other.requestedAt()));
+    }
+
+    /**
+     * For example, an operator's refund of 30.00 is in review, because support has since refunded 25.00 in the dashboard. The caller then
+     * asks for 30.00 too. Those 25.00 are older than the caller's request, but not than the first request for what may be the same debt.
+     */
+    private boolean mayRepeatOpenRequestOfOperator(Refund other) {
+        return other.byOperator()
+                && !other.state().isClosed()
+                && !refund.isOfSameBatchAs(other)
+                && verdictOn(other) != Verdict.NO;
     }
 
     private boolean mayHaveSameAmount(Outflow outflow) {
