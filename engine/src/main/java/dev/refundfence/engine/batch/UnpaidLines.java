@@ -208,7 +208,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
         List<String> keys =
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
         Map<String, RefundJobsRecord> refunds = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
-        Set<String> corrected = readKeysInLaterBatches(batch, keys);
+        Set<String> corrected = readKeysInLaterBatches(batch, keys, refunds);
         Map<Long, Instant> handledAt = readHandledAt(refunds.values());
         List<Unpaid> unpaid = new ArrayList<>();
         for (CheckedLine line : lines) {
@@ -234,10 +234,11 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
 
     /**
      * The newest started file that has a key answers for it. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50. A
-     * file that has only skipped the key does not, because it would not notice if the key's refund failed later.
+     * file that has skipped the key, or has left its line to this batch's refund, does not: it would not notice if that refund failed later.
      */
-    private Set<String> readKeysInLaterBatches(BatchesRecord batch, List<String> keys) {
-        return new HashSet<>(sql.selectDistinct(BATCH_LINES.OPERATION_KEY)
+    private Set<String> readKeysInLaterBatches(
+            BatchesRecord batch, List<String> keys, Map<String, RefundJobsRecord> refunds) {
+        var laterLines = sql.select(BATCHES.CREATED_AT, BATCHES.STARTED_AT, BATCH_LINES, BATCH_VERDICTS)
                 .from(BATCHES.forceIndex("ix_batches_caller"))
                 .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
@@ -246,7 +247,24 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.gt(batch.getId()))
                 .and(BATCH_VERDICTS.VERDICT.notIn(LineVerdict.KNOWN, LineVerdict.DUPLICATE))
                 .and(BATCHES.STARTED_AT.isNotNull())
-                .fetch(BATCH_LINES.OPERATION_KEY));
+                .fetch();
+        Set<String> answeredFor = new HashSet<>();
+        for (var later : laterLines) {
+            var line = new CheckedLine(later.value3(), later.value4());
+            RefundJobsRecord refund = refunds.get(line.key());
+            boolean isLeftToThisBatch = refund != null
+                    && batch.getId().equals(refund.getBatchId())
+                    && !hasEndedBy(later.get(BATCHES.STARTED_AT), refund)
+                    && isTakenOverBy(refund, line, later.get(BATCHES.CREATED_AT));
+            if (!isLeftToThisBatch) {
+                answeredFor.add(line.key());
+            }
+        }
+        return answeredFor;
+    }
+
+    private static boolean hasEndedBy(Instant time, RefundJobsRecord refund) {
+        return refund.getClosedAt() != null && !refund.getClosedAt().isAfter(time);
     }
 
     /** By the id of each refund's own batch, when that was marked as handled. The same key may have come again in another file. */

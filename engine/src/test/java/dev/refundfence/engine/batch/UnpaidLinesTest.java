@@ -241,6 +241,23 @@ class UnpaidLinesTest {
     }
 
     @Test
+    void a_refund_that_fails_after_a_later_file_has_left_its_line_to_it_reaches_the_inbox() {
+        long first = shop.approved(tickets(1));
+        long second = shop.checked(ANN, tickets(2));
+        shop.runWithoutSends();
+        shop.start(second, BOB);
+        shop.batches.cancel(second, ANN, "too early");
+        shop.runWithoutSends();
+
+        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        shop.runWithoutSends();
+
+        assertThat(shop.batches.listWithUnhandledLines(10))
+                .extracting(Batch::id, Batch::unhandledLines)
+                .containsExactlyInAnyOrder(tuple(first, 1), tuple(second, 1));
+    }
+
+    @Test
     void a_file_with_a_line_that_was_set_aside_keeps_its_batch() {
         String payment = shop.store.payment();
         List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));

@@ -482,7 +482,7 @@ final class BatchFiles {
                 if (isLeftUnpaid(line)
                         && !file.isCheckedAgain
                         && !isInLaterFile(file, line)
-                        && !desk.isInInbox(file.id)) {
+                        && !isInInbox(file, line)) {
                     violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
                 }
             }
@@ -496,6 +496,14 @@ final class BatchFiles {
                 && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
             violations.add("M14 a line is skipped as already refunded although money is left", line.key);
         }
+    }
+
+    /** If an earlier file has made the key's refund after this file's check, as after a failover, that file's item shows the line. */
+    private boolean isInInbox(File file, FileLine line) {
+        return desk.isInInbox(file.id)
+                || files(earlier -> earlier.id < file.id && desk.isInInbox(earlier.id)).stream()
+                        .flatMap(earlier -> earlier.lines.stream())
+                        .anyMatch(other -> other.key.equals(line.key) && other.isAccepted());
     }
 
     /** That file is judged for the line instead. */
