@@ -27,6 +27,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,15 @@ import org.jspecify.annotations.Nullable;
  */
 record UnpaidLines(DSLContext sql, BatchesRecord row) {
     private static final int LINES_PER_CHUNK = 500;
+
+    /**
+     * A batch has surely seen the failures of other batches' refunds before its start. It may have shown later ones until its end, so
+     * operators who have marked its lines as handled may have paid those too.
+     */
+    private static final Field<Instant> ANSWERS_FOR_FAILURES_UNTIL = DSL.coalesce(
+                    DSL.least(BATCHES.HANDLED_AT, DSL.coalesce(BATCHES.ENDED_AT, BATCHES.HANDLED_AT)),
+                    BATCHES.STARTED_AT)
+            .as("answers_until");
 
     /** {@code predecessor}: the refund whose successor key the line gets; null if the line keeps its key. */
     private record Unpaid(BatchLinesRecord line, @Nullable RefundJobsRecord predecessor) {}
@@ -238,7 +249,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
      */
     private Set<String> readKeysInLaterBatches(
             BatchesRecord batch, List<String> keys, Map<String, RefundJobsRecord> refunds) {
-        var laterLines = sql.select(BATCHES.CREATED_AT, BATCHES.STARTED_AT, BATCH_LINES, BATCH_VERDICTS)
+        var laterLines = sql.select(BATCH_LINES, BATCH_VERDICTS, BATCHES.CREATED_AT, ANSWERS_FOR_FAILURES_UNTIL)
                 .from(BATCHES.forceIndex("ix_batches_caller"))
                 .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
@@ -250,11 +261,11 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 .fetch();
         Set<String> answeredFor = new HashSet<>();
         for (var later : laterLines) {
-            var line = new CheckedLine(later.value3(), later.value4());
+            var line = new CheckedLine(later.value1(), later.value2());
             RefundJobsRecord refund = refunds.get(line.key());
             boolean isLeftToThisBatch = refund != null
                     && batch.getId().equals(refund.getBatchId())
-                    && !hasEndedBy(later.get(BATCHES.STARTED_AT), refund)
+                    && !hasEndedBy(later.get(ANSWERS_FOR_FAILURES_UNTIL), refund)
                     && isTakenOverBy(refund, line, later.get(BATCHES.CREATED_AT));
             if (!isLeftToThisBatch) {
                 answeredFor.add(line.key());

@@ -255,6 +255,26 @@ class UnpaidLinesTest {
         assertThat(shop.batches.listWithUnhandledLines(10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactlyInAnyOrder(tuple(first, 1), tuple(second, 1));
+        shop.batches.markHandled(second, "ann", 1, "k-2 is not ours");
+        assertThat(shop.lines(shop.checkedAgain(first, ANN)))
+                .extracting(LineResult::key)
+                .containsExactly("k-1:again");
+    }
+
+    @Test
+    void a_line_that_was_marked_as_handled_in_a_later_file_is_not_offered_by_the_file_of_its_refund() {
+        long first = shop.approved(tickets(1));
+        long second = shop.checked(ANN, tickets(2));
+        shop.runWithoutSends();
+        shop.start(second, BOB);
+        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        shop.batches.cancel(second, ANN, "too early");
+        shop.runWithoutSends();
+
+        assertThat(shop.batches.markHandled(second, "ann", 2, "paid by bank transfer"))
+                .isInstanceOf(Batches.Answer.Done.class);
+
+        assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isZero();
     }
 
     @Test
