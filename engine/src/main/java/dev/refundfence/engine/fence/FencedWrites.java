@@ -188,7 +188,7 @@ public final class FencedWrites {
                     .toList();
         }
         ProviderOutcome current = history.outcomeOfNewestClaim();
-        if (history.facts().isLookUpOfUnsentRefund() && isAnsweredByOurRecords(current, observations)) {
+        if (history.facts().isLookUpOfSurelyUnpaidRefund() && isAnsweredByOurRecords(current, observations)) {
             current = new ProviderOutcome.NotFound("our records");
         }
         // Each hint causes a look-up when it arrives. It need not cause another whenever an unsent refund has to wait.
@@ -201,7 +201,7 @@ public final class FencedWrites {
     }
 
     /**
-     * Whether the unclear look-up of a refund that was never sent counts as "not found". For example, it sees an equal refund from the
+     * Whether the unclear look-up of a refund that no send can have paid counts as "not found". For example, it sees an equal refund from the
      * provider's dashboard, and cannot tell whose that is. Our records can, and the checks before the next send deal with that money. A
      * look-up without an answer is repeated if a report names a refund under our idempotency key. Such a report also outranks "not found"
      * in {@link EvidenceFold}, until it is refuted.

@@ -47,6 +47,7 @@ final class InboxJudge {
             } else if (!violations.excuse(knowledge.excuse(open.payment(), plan))
                     && !violations.excuseIf(mayHaveDismissedVanishedRefund(open.payment()), Excuse.UNCERTAIN_FAILURE)
                     && !violations.excuseIf(mayHaveDismissedUncheckedReturn(open.payment()), Excuse.SILENT_PROVIDER)
+                    && !violations.excuseIf(isOverdueAndUnconfirmed(open, request), Excuse.SILENT_PROVIDER)
                     && !violations.excuseIf(isWithOperators(request, plan), Excuse.OPERATORS_AT_WORK)) {
                 violations.add("P7 a person is asked although the cause is gone: " + open.reason(), detail);
             }
@@ -65,6 +66,11 @@ final class InboxJudge {
     /** The provider's last answer about that refund is "paid", and the look-ups that could confirm the return's webhook got no answer. */
     private boolean mayHaveDismissedUncheckedReturn(int payment) {
         return truth.wasSilentAbout(payment) && truth.hasReturn && truth.hasDoubt(payment, Doubt.OPERATORS_ACT);
+    }
+
+    /** A refund was pending beyond its time limit, and the look-ups that could confirm the webhook of its success got no answer. */
+    private static boolean isOverdueAndUnconfirmed(Case open, Request request) {
+        return open.reason().equals("pending_too_long") && request.metSilence;
     }
 
     /** For example, PayPal's reply to our 30 gives a refunded total of 60, before its list has shown the other 30. */

@@ -125,11 +125,11 @@ public record RefundFacts(
                 : doubt.lostSendVisibleFrom(contract);
     }
 
-    /** Whether the current claim is a look-up, although no send can have reached the provider, not even one that the database has lost. */
-    public boolean isLookUpOfUnsentRefund() {
+    /** Whether the current claim is a look-up, although every send was declined or never arrived, and the database has lost none. */
+    public boolean isLookUpOfSurelyUnpaidRefund() {
         return action == NextAction.RECONCILE
                 && failoverDoubt() == null
-                && sendsThatMayHaveArrived().isEmpty();
+                && undeclinedSendsThatMayHaveArrived().isEmpty();
     }
 
     /** Whether the current claim's look-up was not made, because the provider offers none for this payment. */
