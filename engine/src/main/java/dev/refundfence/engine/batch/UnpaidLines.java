@@ -27,8 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,15 +40,6 @@ import org.jspecify.annotations.Nullable;
  */
 record UnpaidLines(DSLContext sql, BatchesRecord row) {
     private static final int LINES_PER_CHUNK = 500;
-
-    /**
-     * A batch has surely seen the failures of other batches' refunds before its start. It may have shown later ones until its end, so
-     * operators who have marked its lines as handled may have paid those too.
-     */
-    private static final Field<Instant> ANSWERS_FOR_FAILURES_UNTIL = DSL.coalesce(
-                    DSL.least(BATCHES.HANDLED_AT, DSL.coalesce(BATCHES.ENDED_AT, BATCHES.HANDLED_AT)),
-                    BATCHES.STARTED_AT)
-            .as("answers_until");
 
     /** {@code predecessor}: the refund whose successor key the line gets; null if the line keeps its key. */
     private record Unpaid(BatchLinesRecord line, @Nullable RefundJobsRecord predecessor) {}
@@ -226,6 +215,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
             RefundJobsRecord refund = refunds.get(line.key());
             if (!line.verdict().mayBeOwed()
                     || corrected.contains(line.key())
+                    || (refund != null && isLeftToEarlierBatch(refund, line, batch))
                     || isHandled(batch.getHandledAt(), refund)
                     || (refund != null
                             && SuccessorKeys.hasEndedUnpaid(refund)
@@ -249,7 +239,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
      */
     private Set<String> readKeysInLaterBatches(
             BatchesRecord batch, List<String> keys, Map<String, RefundJobsRecord> refunds) {
-        var laterLines = sql.select(BATCH_LINES, BATCH_VERDICTS, BATCHES.CREATED_AT, ANSWERS_FOR_FAILURES_UNTIL)
+        var laterLines = sql.select(BATCH_LINES, BATCH_VERDICTS, BATCHES.ID, BATCHES.CREATED_AT, BATCHES.STARTED_AT)
                 .from(BATCHES.forceIndex("ix_batches_caller"))
                 .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
@@ -265,8 +255,11 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
             RefundJobsRecord refund = refunds.get(line.key());
             boolean isLeftToThisBatch = refund != null
                     && batch.getId().equals(refund.getBatchId())
-                    && !hasEndedBy(later.get(ANSWERS_FOR_FAILURES_UNTIL), refund)
-                    && isTakenOverBy(refund, line, later.get(BATCHES.CREATED_AT));
+                    && isLeftToEarlierBatch(
+                            refund,
+                            line,
+                            later.into(BATCHES.ID, BATCHES.CREATED_AT, BATCHES.STARTED_AT)
+                                    .into(BATCHES));
             if (!isLeftToThisBatch) {
                 answeredFor.add(line.key());
             }
@@ -274,8 +267,17 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
         return answeredFor;
     }
 
-    private static boolean hasEndedBy(Instant time, RefundJobsRecord refund) {
-        return refund.getClosedAt() != null && !refund.getClosedAt().isAfter(time);
+    /**
+     * Whether an earlier batch's refund pays this line, and was still open when the line's batch started. Only that earlier batch shows
+     * the line if the refund fails. For example, a file with 15.00 is uploaded twice, and the first upload's refund is cancelled later.
+     */
+    private static boolean isLeftToEarlierBatch(RefundJobsRecord refund, CheckedLine line, BatchesRecord batch) {
+        Instant startedAt = batch.getStartedAt();
+        return refund.getBatchId() != null
+                && refund.getBatchId() < batch.getId()
+                && startedAt != null
+                && (refund.getClosedAt() == null || refund.getClosedAt().isAfter(startedAt))
+                && isTakenOverBy(refund, line, batch.getCreatedAt());
     }
 
     /** By the id of each refund's own batch, when that was marked as handled. The same key may have come again in another file. */

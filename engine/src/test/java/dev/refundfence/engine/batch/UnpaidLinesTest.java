@@ -240,14 +240,18 @@ class UnpaidLinesTest {
         assertThat(shop.batch(first).unhandledLines()).isOne();
     }
 
-    @Test
-    void a_refund_that_fails_after_a_later_file_has_left_its_line_to_it_reaches_the_inbox() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_refund_that_fails_after_a_later_file_has_started_is_shown_only_by_its_own_file(
+            boolean laterFileCountsFirst) {
         long first = shop.approved(tickets(1));
         long second = shop.checked(ANN, tickets(2));
         shop.runWithoutSends();
         shop.start(second, BOB);
         shop.batches.cancel(second, ANN, "too early");
-        shop.runWithoutSends();
+        if (laterFileCountsFirst) {
+            shop.runWithoutSends();
+        }
 
         new Cancellations(shop.store.transactions).cancel(key("k-1"));
         shop.runWithoutSends();
@@ -255,26 +259,31 @@ class UnpaidLinesTest {
         assertThat(shop.batches.listWithUnhandledLines(10))
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactlyInAnyOrder(tuple(first, 1), tuple(second, 1));
-        shop.batches.markHandled(second, "ann", 1, "k-2 is not ours");
+        assertThat(shop.batches.markHandled(second, "ann", 1, "k-2 is not ours"))
+                .isInstanceOf(Batches.Answer.Done.class);
         assertThat(shop.lines(shop.checkedAgain(first, ANN)))
                 .extracting(LineResult::key)
                 .containsExactly("k-1:again");
     }
 
     @Test
-    void a_line_that_was_marked_as_handled_in_a_later_file_is_not_offered_by_the_file_of_its_refund() {
+    void marking_a_running_later_file_as_handled_does_not_hide_a_failure_that_it_never_showed() {
         long first = shop.approved(tickets(1));
-        long second = shop.checked(ANN, tickets(2));
+        long second =
+                shop.checked(ANN, List.of(tickets(3).get(0), tickets(3).get(1), line("c", "no-such-order", 100L)));
         shop.runWithoutSends();
         shop.start(second, BOB);
+        shop.runWithoutSends();
+        // As if its check had refused the line. Otherwise it is skipped, and a file never answers for a skipped line.
+        shop.store.asOwner(
+                "UPDATE batch_verdicts SET verdict = 'refused', code = 'balance_undecided' WHERE line = 1 AND batch_id = "
+                        + second);
         new Cancellations(shop.store.transactions).cancel(key("k-1"));
-        shop.batches.cancel(second, ANN, "too early");
         shop.runWithoutSends();
 
-        assertThat(shop.batches.markHandled(second, "ann", 2, "paid by bank transfer"))
-                .isInstanceOf(Batches.Answer.Done.class);
+        assertThat(shop.batches.markHandled(second, "ann", 1, "c is not ours")).isInstanceOf(Batches.Answer.Done.class);
 
-        assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isZero();
+        assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isOne();
     }
 
     @Test
