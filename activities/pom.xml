@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-activities</artifactId>
   <description>Temporal's activities: each takes the workflow's request or fence, and calls the engine.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.refundfence</groupId>
     <artifactId>refund-fence</artifactId>
-    <version>0.2.0</version>
+    <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-workflows</artifactId>
   <description>What crosses Temporal: the workflows, their activities' interface, their payloads and the client that starts them.</description>

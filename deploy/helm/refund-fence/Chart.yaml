@@ -2,5 +2,5 @@ apiVersion: v2
 name: refund-fence
 description: The refund processor, for a MySQL and a Temporal that you run yourself (docs/how-to/deploy.md).
 type: application
-version: 0.2.0
-appVersion: 0.2.0
+version: 0.3.0-SNAPSHOT
+appVersion: 0.3.0-SNAPSHOT
