@@ -62,22 +62,12 @@ final class OperatorView {
         deskUrl = url;
     }
 
-    /**
-     * Whether steps and waits get labels on the timeline. False only while a history of version 0.1.0 is replayed, whose claims have no link
-     * to the desk. Unlike with {@code Workflow.getVersion}, such a run gets its labels from its next claim on.
-     */
-    boolean labelsTimeline() {
-        return deskUrl != null;
-    }
-
     // The timeline shows only the name of a local activity, but the whole summary of a side effect.
-    private void noteOnTimeline(String text) {
-        if (labelsTimeline()) {
-            var label = SideEffectOptions.newBuilder()
-                    .setSummary(OperatorText.oneLine(text))
-                    .build();
-            var unused = Workflow.sideEffect(String.class, () -> text, label);
-        }
+    private static void noteOnTimeline(String text) {
+        var label = SideEffectOptions.newBuilder()
+                .setSummary(OperatorText.oneLine(text))
+                .build();
+        var unused = Workflow.sideEffect(String.class, () -> text, label);
     }
 
     StoredRefundInput inputOfNextRun(RefundKey key) {

@@ -50,7 +50,6 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private final RunMessages messages;
     private final Promise<String> workflowCancelRequest =
             CancellationScope.current().getCancellationRequest();
-    private Promise<Void> recheckTimer = Workflow.newPromise(null);
 
     /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
     @WorkflowInit
@@ -122,17 +121,14 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         // Each wait has a timer of its own, which Temporal's timeline draws as a bar with this label.
         TimerOptions label =
                 TimerOptions.newBuilder().setSummary(view.showWait(refund)).build();
-        CancellationScope wait =
-                Workflow.newCancellationScope(() -> recheckTimer = Workflow.newTimer(RECHECK_INTERVAL, label));
-        if (view.labelsTimeline() || recheckTimer.isCompleted()) {
-            wait.run();
-        }
-        // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
-        // server limits the updates of one run.
-        Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
-        if (view.labelsTimeline()) {
-            wait.cancel();
-        }
+        CancellationScope wait = Workflow.newCancellationScope(() -> {
+            Promise<Void> recheckTimer = Workflow.newTimer(RECHECK_INTERVAL, label);
+            // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
+            // server limits the updates of one run.
+            Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
+        });
+        wait.run();
+        wait.cancel();
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class RefundRequestValidator {
                 request.payment() == null ? null : PaymentRequestValidator.toWireForm(request.payment()),
                 null,
                 null,
-                // Null instead of false keeps the signature that older workers expect.
+                // Null instead of false leaves the field out of the JSON.
                 request.all() ? true : null,
                 request.seenRefundableMinor(),
                 extras.providerFields().isEmpty() ? null : extras.providerFields());
