@@ -17,8 +17,6 @@ public enum CondaForge {
     MYSQL("mysql-server", "mysqld"),
     /** MySQL's client programs. {@code mysql} and {@code mysqlbinlog} are in the same folder as {@code mysqldump}. */
     MYSQL_CLIENT("mysql-client", "mysqldump"),
-    CADDY("caddy", "caddy"),
-    RESTIC("restic", "restic"),
     HELM("kubernetes-helm", "helm"),
     TEMPORAL("temporalio-cli", "temporal");
 

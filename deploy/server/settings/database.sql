@@ -1,7 +1,0 @@
-CREATE DATABASE refunds CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-CREATE USER 'refunds_migrate'@'%' IDENTIFIED BY '@MIGRATION_PASSWORD@';
-CREATE USER 'refunds_app'@'%' IDENTIFIED BY '@APP_PASSWORD@';
-CREATE USER 'refunds_backup'@'%' IDENTIFIED BY '@BACKUP_PASSWORD@';
-GRANT ALL ON refunds.* TO 'refunds_migrate'@'%' WITH GRANT OPTION;
-GRANT SELECT, SHOW VIEW, TRIGGER ON refunds.* TO 'refunds_backup'@'%';
-GRANT RELOAD, REPLICATION CLIENT, REPLICATION SLAVE ON *.* TO 'refunds_backup'@'%';
