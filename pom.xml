@@ -396,7 +396,6 @@
                     <dependency>io.temporal:*</dependency>
                     <!-- Part of Temporal's API, in the versions that Temporal chooses. -->
                     <dependency>io.grpc:*</dependency>
-                    <dependency>io.nexusrpc:*</dependency>
                     <dependency>com.google.protobuf:*</dependency>
                     <!-- Part of the store's API: the application ships it, and only its tests name it. -->
                     <dependency>org.jooq:jooq</dependency>

@@ -20,7 +20,6 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-engine</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

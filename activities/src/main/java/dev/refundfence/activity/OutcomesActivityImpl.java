@@ -22,8 +22,7 @@ public record OutcomesActivityImpl(RequestVerifier verifier, PageRenderer render
                 .orElse(null);
     }
 
-    @Nullable
-    String verifyAndRenderSignedPage(OutcomesRequest request) {
+    private @Nullable String verifyAndRenderSignedPage(OutcomesRequest request) {
         String name = Objects.toString(request.caller(), "");
         if (!Caller.isValid(name)) {
             return null;

@@ -22,7 +22,7 @@ public record PaymentActivityImpl(RequestVerifier verifier, Registrations regist
         return StepRunner.run("register", () -> verifyAndRegister(request));
     }
 
-    RegisterResult verifyAndRegister(PaymentRequest request) {
+    private RegisterResult verifyAndRegister(PaymentRequest request) {
         return switch (PaymentRequestValidator.parse(request)) {
             case PaymentRequestValidator.Parsed parsed -> register(request, parsed.request());
             case PaymentRequestValidator.Refused refused -> RegisterResult.refused(refused.code(), refused.message());

@@ -9,7 +9,6 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
-import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,21 +21,7 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
      * Accepts a refund request from inside the refund's workflow, so it starts no workflow. A repeat of a request that we have already
      * stored needs no signature: it changes nothing, and any user of the Temporal namespace can read the result anyway.
      */
-    AcceptAnswer accept(RefundRequest request) {
-        return accept(request, requests.withoutWorkflowStart(), requests.intake()::refuseUnlessStored);
-    }
-
-    /**
-     * Accepts a request from another Temporal namespace (Nexus). Without a valid signature, even a repeated request is refused.
-     */
-    AcceptAnswer acceptIfSigned(RefundRequest refundRequest) {
-        return accept(refundRequest, requests, (request, refusal) -> refusal);
-    }
-
-    private AcceptAnswer accept(
-            RefundRequest refundRequest,
-            RefundRequests signedRequests,
-            BiFunction<ValidRefundRequest, AcceptAnswer.Refused, AcceptAnswer> onBadSignature) {
+    AcceptAnswer accept(RefundRequest refundRequest) {
         RefundRequest decrypted = refundRequest.encryptedText() == null
                 ? refundRequest
                 : verifier.decrypt(refundRequest).orElse(refundRequest);
@@ -51,7 +36,9 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
                             RefusalCode.SIGNATURE_INVALID,
                             "encryptedText: it was not made for this request; let RefundClient set it");
                 }
-                yield refusal == null ? signedRequests.accept(request, null) : onBadSignature.apply(request, refusal);
+                yield refusal == null
+                        ? requests.withoutWorkflowStart().accept(request, null)
+                        : requests.intake().refuseUnlessStored(request, refusal);
             }
             case RefundRequestValidator.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());
         };

@@ -7,17 +7,14 @@ import dev.refundfence.workflow.contract.RequestSigner;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusActivity;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a caller that asks through Temporal where its refund stands. Thread-safe. */
 public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer renderer) implements StatusActivity {
 
     public interface RefundRenderer {
-        /**
-         * The refund as the HTTP API shows it, or "" if no refund has this key. {@code withText} includes reason and metadata.
-         */
-        String toJson(RefundKey key, boolean withText);
+        /** The refund as the HTTP API shows it, or "" if no refund has this key. */
+        String toJson(RefundKey key);
     }
 
     private record VerifiedRequest(RefundKey key, RequestSigner signer) {}
@@ -30,26 +27,7 @@ public record StatusActivityImpl(RequestVerifier verifier, RefundRenderer render
                 : StepRunner.run(
                         "status",
                         () -> verified.signer()
-                                .encrypt(renderer.toJson(verified.key(), true), String.valueOf(request.signature())));
-    }
-
-    @Override
-    public @Nullable String summary(StatusRequest request) {
-        return StepRunner.run("summary", () -> Optional.ofNullable(verifyAndRenderSignedStatus(request)))
-                .orElse(null);
-    }
-
-    @Nullable
-    String verifyAndRenderSignedStatus(StatusRequest request) {
-        VerifiedRequest verified = verify(request);
-        return verified == null
-                ? null
-                : verified.signer()
-                        .signAnswer(renderer.toJson(verified.key(), false), String.valueOf(request.signature()));
-    }
-
-    boolean hasValidSignature(StatusRequest request) {
-        return verify(request) != null;
+                                .encrypt(renderer.toJson(verified.key()), String.valueOf(request.signature())));
     }
 
     private @Nullable VerifiedRequest verify(StatusRequest request) {

@@ -1,11 +1,8 @@
 package dev.refundfence.app.intake;
 
 import dev.refundfence.activity.OutcomesActivityImpl;
-import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundActivitiesImpl;
-import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.RequestVerifier;
-import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.engine.report.OutcomeFeed;
@@ -14,19 +11,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Wires the services for callers that use Temporal or Nexus. They get the same JSON of a refund as over HTTP. */
+/** Wires the services for callers that use Temporal. They get the same JSON of a refund as over HTTP. */
 @Configuration(proxyBeanMethods = false)
 class TemporalCallersConfiguration {
 
     @Bean
     StatusActivityImpl statusActivity(RequestVerifier verifier, RefundQueries refunds, JsonMapper json) {
-        return new StatusActivityImpl(verifier, (key, withReasonAndMetadata) -> {
+        return new StatusActivityImpl(verifier, key -> {
             RefundQueries.RefundWithExtras found = refunds.find(key);
-            if (found == null) {
-                return "";
-            }
-            var shown = withReasonAndMetadata ? found : found.withoutText();
-            return json.writeValueAsString(RefundResponse.of(shown, false));
+            return found == null ? "" : json.writeValueAsString(RefundResponse.of(found, false));
         });
     }
 
@@ -40,14 +33,5 @@ class TemporalCallersConfiguration {
     @Bean
     RefundActivitiesImpl.DeskLinks deskLinks(RefundsProperties properties) {
         return key -> properties.desk().url() + "/refund?caller=" + key.caller() + "&key=" + key.operationKey();
-    }
-
-    @Bean
-    RefundServiceImpl refundService(
-            SignedRequestHandler signedRequests,
-            PaymentActivityImpl payments,
-            StatusActivityImpl statuses,
-            OutcomesActivityImpl outcomes) {
-        return new RefundServiceImpl(signedRequests, payments, statuses, outcomes);
     }
 }

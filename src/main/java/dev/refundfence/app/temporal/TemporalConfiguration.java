@@ -2,7 +2,6 @@ package dev.refundfence.app.temporal;
 
 import dev.refundfence.activity.OutcomesActivityImpl;
 import dev.refundfence.activity.PaymentActivityImpl;
-import dev.refundfence.activity.RefundServiceImpl;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -15,7 +14,6 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.workflow.AwaitWorkflowImpl;
 import dev.refundfence.workflow.OutcomesWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
 import dev.refundfence.workflow.RefundWorkflowImpl;
@@ -162,8 +160,7 @@ class TemporalConfiguration {
             RefundActivities refunds,
             PaymentActivityImpl payments,
             StatusActivityImpl status,
-            OutcomesActivityImpl outcomes,
-            RefundServiceImpl nexus) {
+            OutcomesActivityImpl outcomes) {
         return () -> {
             Worker worker = factory.tryGetWorker(TaskQueues.REFUNDS);
             if (worker == null) {
@@ -174,10 +171,8 @@ class TemporalConfiguration {
                     RefundWorkflowImpl.class,
                     PaymentWorkflowImpl.class,
                     StatusWorkflowImpl.class,
-                    OutcomesWorkflowImpl.class,
-                    AwaitWorkflowImpl.class);
+                    OutcomesWorkflowImpl.class);
             worker.registerActivitiesImplementations(refunds, payments, status, outcomes);
-            worker.registerNexusServiceImplementation(nexus);
         };
     }
 

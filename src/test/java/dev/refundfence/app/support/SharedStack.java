@@ -107,7 +107,6 @@ public final class SharedStack {
                                         "between",
                                         "limited",
                                         "clients",
-                                        "nexus",
                                         "desk-shop",
                                         "taipei-shop",
                                         "others",

@@ -106,7 +106,7 @@ class TheftIT {
         assertThat(unsigned(
                         "StatusWorkflow",
                         "status/loot-1",
-                        new StatusRequest("victim", "loot-1", null, 0, null),
+                        new StatusRequest("victim", "loot-1", null, null),
                         String.class))
                 .isNull();
         assertThat(victim.refunds().await("loot-1", Duration.ofMinutes(1)).state())

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Converts internal results to the plain records that clients read. */
-public final class ClientResults {
+final class ClientResults {
 
     /** The code for a request whose operation key was already used for a different refund. */
     private static final String KEY_CONFLICT_CODE = "operation_key_conflict";
@@ -39,7 +39,7 @@ public final class ClientResults {
 
     private ClientResults() {}
 
-    public static AcceptResult toClient(AcceptAnswer answer) {
+    static AcceptResult toClient(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return new AcceptResult(
                     AcceptResult.REFUSED,
@@ -109,7 +109,7 @@ public final class ClientResults {
         return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
     }
 
-    public static CancelResult toClient(CancelAnswer answer) {
+    static CancelResult toClient(CancelAnswer answer) {
         RefundStatus refund = statusOrNull(answer);
         return new CancelResult(
                 Objects.requireNonNull(CANCEL_ANSWER_NAMES.get(answer.getClass())),

@@ -1,7 +1,6 @@
 package dev.refundfence.workflow;
 
 import static dev.refundfence.workflow.ActivityResults.due;
-import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +10,6 @@ import dev.refundfence.workflow.contract.PaymentWorkflow.RegisterResult;
 import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
-import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.WorkflowExecutionHistory;
@@ -55,7 +53,7 @@ class RealServerTest {
     @Test
     void a_status_is_read() throws IOException {
         script.stored(due());
-        WorkflowStub run = start("StatusWorkflow", question(0));
+        WorkflowStub run = start("StatusWorkflow", statusRequest());
 
         assertThat(run.getResult(String.class)).isNotEmpty();
         Histories.recordIfAsked("status.json", history(run));
@@ -76,21 +74,9 @@ class RealServerTest {
         assertThatThrownBy(() -> client.outcomes(null)).hasMessageContaining("not written by the refund service");
     }
 
-    @Test
-    void an_open_refund_is_awaited_until_it_is_closed() throws IOException {
-        script.stored(due());
-        WorkflowStub run = start("AwaitWorkflow", question(30_000));
-        script.awaitStep("summary");
-        script.stored(succeeded(1));
-
-        assertThat(run.getResult(String.class)).contains("succeeded");
-        assertThat(history(run).getEvents()).anyMatch(HistoryEvent::hasTimerFiredEventAttributes);
-        Histories.recordIfAsked("await.json", history(run));
-    }
-
-    private StatusRequest question(long waitMs) {
-        var unsigned = new StatusRequest("shop", fixture.key, "nonce", waitMs, null);
-        return new StatusRequest("shop", fixture.key, "nonce", waitMs, ScriptedWorkers.SIGNER.signStatus(unsigned));
+    private StatusRequest statusRequest() {
+        var unsigned = new StatusRequest("shop", fixture.key, "nonce", null);
+        return new StatusRequest("shop", fixture.key, "nonce", ScriptedWorkers.SIGNER.signStatus(unsigned));
     }
 
     /** The third part of the id lets the workers find this test's script. */

@@ -138,7 +138,6 @@ final class Script {
             case "accept" -> accept((RefundRequest) request);
             case "refusePlainStart" -> refused(RefusalCode.ACCEPT_MISSING);
             case "status" -> status((StatusRequest) request);
-            case "summary" -> summary((StatusRequest) request);
             case "cancel" -> cancel();
             case "claim" -> claim((UUID) request);
             case "send", "reconcile" -> report(Verdict.COMPLETE);
@@ -159,10 +158,6 @@ final class Script {
 
     private String status(StatusRequest request) {
         return ScriptedWorkers.SIGNER.encrypt(document(request), request.signature());
-    }
-
-    private String summary(StatusRequest request) {
-        return ScriptedWorkers.SIGNER.signAnswer(document(request), request.signature());
     }
 
     private String document(StatusRequest request) {

@@ -29,8 +29,7 @@ final class ScriptedWorkers {
             RefundWorkflowImpl.class,
             PaymentWorkflowImpl.class,
             StatusWorkflowImpl.class,
-            OutcomesWorkflowImpl.class,
-            AwaitWorkflowImpl.class);
+            OutcomesWorkflowImpl.class);
     static final String SECRET = "s".repeat(32);
     static final RequestSigner SIGNER = new RequestSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
@@ -54,7 +53,7 @@ final class ScriptedWorkers {
         return switch (step) {
             case "accept" ->
                 script().answerAccept(arguments.get(0, RefundRequest.class), arguments.get(1, Boolean.class));
-            case "status", "summary" -> script().answer(step, arguments.get(0, StatusRequest.class));
+            case "status" -> script().answer(step, arguments.get(0, StatusRequest.class));
             case "outcomes" -> SIGNER.signAnswer("{\"items\":[],\"next_cursor\":\"0.1-0\"}", "of another request");
             case "replaceCancelledRun" -> {
                 RefundStarts.replaceCancelledRun(

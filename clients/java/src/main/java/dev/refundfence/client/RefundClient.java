@@ -33,7 +33,7 @@ public interface RefundClient {
      * As {@link #request}, and then waits for the provider's first answer, so that the result has the refund's state and the provider's id.
      * A repeat waits too. Once the refund is accepted, a time-out or a failure only ends the wait, and throws nothing.
      *
-     * <p>This default, which the clients through Temporal use, returns at once for a refund that is held, in review or answered already.
+     * <p>This default, which the client through Temporal uses, returns at once for a refund that is held, in review or answered already.
      * Otherwise it waits as {@link #await} does, and so for the whole time if sends are paused or the provider leaves the refund pending.
      * An interrupt ends that wait, and stays set.
      *

@@ -23,11 +23,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Signs one caller's requests and converts their results, for both the Temporal and the Nexus client. Thread-safe. */
+/** Signs one caller's requests and converts their results, for {@link TemporalRefundClient}. Thread-safe. */
 final class CallerRequests {
 
     private final Caller caller;
@@ -102,12 +100,12 @@ final class CallerRequests {
     }
 
     /** A signed status request. Throws an {@link IllegalArgumentException} if the key is malformed. */
-    StatusRequest statusRequest(String key, String nonce, long waitMs) {
-        var unsigned = new StatusRequest(caller.value(), new OperationKey(key).value(), nonce, waitMs, null);
-        return new StatusRequest(caller.value(), key, nonce, waitMs, signer.signStatus(unsigned));
+    StatusRequest statusRequest(String key, String nonce) {
+        var unsigned = new StatusRequest(caller.value(), new OperationKey(key).value(), nonce, null);
+        return new StatusRequest(caller.value(), key, nonce, signer.signStatus(unsigned));
     }
 
-    String decrypt(String answer, StatusRequest request) {
+    private String decrypt(String answer, StatusRequest request) {
         return signer.decrypt(answer, String.valueOf(request.signature()))
                 .orElseThrow(() -> new NoAnswerException("the status was not written by the refund service", null));
     }
@@ -117,23 +115,15 @@ final class CallerRequests {
         return new OutcomesRequest(caller.value(), cursor, nonce, signer.signOutcomes(unsigned));
     }
 
-    /** Parses the answer to a request for outcomes. {@code isAuthentic} checks the answer's signature. */
-    OutcomePage parseOutcomes(@Nullable String answer, Predicate<String> isAuthentic) {
+    /** Parses the answer to a request for outcomes, after checking its signature. */
+    OutcomePage parseOutcomes(@Nullable String answer, OutcomesRequest request) {
         if (answer == null) {
             throw new CredentialsRefusedException(caller.value(), "signature_invalid");
         }
-        if (!isAuthentic.test(answer)) {
+        if (!isSignedFor(answer, request.signature())) {
             throw new NoAnswerException("the outcomes were not written by the refund service", null);
         }
         return OutcomePage.fromJson(RequestSigner.jsonOfSignedAnswer(answer));
-    }
-
-    boolean hasValidSignature(String signedAnswer, StatusRequest request) {
-        return isSignedFor(signedAnswer, request.signature());
-    }
-
-    boolean hasValidSignature(String signedAnswer, OutcomesRequest request) {
-        return isSignedFor(signedAnswer, request.signature());
     }
 
     private boolean isSignedFor(String signedAnswer, @Nullable String requestSignature) {
@@ -143,12 +133,12 @@ final class CallerRequests {
                 expected.getBytes(StandardCharsets.UTF_8), signedAnswer.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Parses the answer to a status request. {@code document} extracts or decrypts the refund's JSON from it. */
-    Optional<Refund> parseStatus(@Nullable String answer, UnaryOperator<String> document) {
+    /** Decrypts and parses the answer to a status request. */
+    Optional<Refund> parseStatus(@Nullable String answer, StatusRequest request) {
         if (answer == null) {
             throw new CredentialsRefusedException(caller.value(), "signature_invalid");
         }
-        return Optional.of(document.apply(answer))
+        return Optional.of(decrypt(answer, request))
                 .filter(text -> !text.isEmpty())
                 .map(Refund::fromJson);
     }

@@ -77,13 +77,13 @@ public final class RequestSigner {
         return sign("outcomes", jsonWithoutSignature(request));
     }
 
-    /** The signed answer to the request with that signature: a MAC, a colon, and the JSON of a refund or of a page of outcomes. */
+    /** The signed answer to the request with that signature: a MAC, a colon, and the JSON of a page of outcomes. */
     public String signAnswer(String document, String signature) {
         return sign("summary", signature, document) + ":" + document;
     }
 
     /** The JSON in the result of {@link #signAnswer}. The MAC is not verified. */
-    public static String jsonOfSignedAnswer(String signedAnswer) {
+    static String jsonOfSignedAnswer(String signedAnswer) {
         return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
     }
 

@@ -30,21 +30,12 @@ public interface StatusWorkflow {
         @ActivityMethod(name = "status")
         @Nullable
         String status(StatusRequest request);
-
-        /**
-         * Like {@link #status}, but only signed ({@link RequestSigner#signAnswer}), not encrypted. So it omits reason and metadata.
-         */
-        @ActivityMethod(name = "summary")
-        @Nullable
-        String summary(StatusRequest request);
     }
 
     /**
      * A caller's request for a refund's status, not yet validated.
      *
      * @param nonce random, and new for each request
-     * @param waitMs how long {@link AwaitWorkflow} waits, in milliseconds; more than a day counts as a day. A plain status request ignores
-     *     it
      * @param signature see {@link RequestSigner#signStatus}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -52,6 +43,5 @@ public interface StatusWorkflow {
             @Nullable String caller,
             @Nullable String operationKey,
             @Nullable String nonce,
-            long waitMs,
             @Nullable String signature) {}
 }

@@ -85,16 +85,15 @@ public final class TemporalRefundClient implements RefundClient {
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusRequest request = requests.statusRequest(key, UUID.randomUUID().toString(), 0);
-        return requests.parseStatus(
-                runs.status(request, requests.key(key)), answer -> requests.decrypt(answer, request));
+        StatusRequest request = requests.statusRequest(key, UUID.randomUUID().toString());
+        return requests.parseStatus(runs.status(request, requests.key(key)), request);
     }
 
     @Override
     public OutcomePage outcomes(@Nullable String cursor) {
         OutcomesRequest request =
                 requests.outcomesRequest(cursor, UUID.randomUUID().toString());
-        return requests.parseOutcomes(runs.outcomes(request), answer -> requests.hasValidSignature(answer, request));
+        return requests.parseOutcomes(runs.outcomes(request), request);
     }
 
     /** Waits for the end of the refund's run, and starts one if it has none. */

@@ -1,4 +1,4 @@
-/** The Temporal and Nexus clients for callers, and the interfaces, names and records that cross Temporal. */
+/** The Temporal client for callers, and the interfaces, names and records that cross Temporal. */
 @NullMarked
 package dev.refundfence.workflow.contract;
 

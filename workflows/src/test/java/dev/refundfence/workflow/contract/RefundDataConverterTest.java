@@ -158,7 +158,7 @@ class RefundDataConverterTest {
                                 null,
                                 Map.of("reverse_transfer", true)),
                         new AcceptResult(AcceptResult.ACCEPTED, "ready", null, null),
-                        new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", 0, "signature"),
+                        new StatusWorkflow.StatusRequest("shop", "order-1", "nonce", "signature"),
                         new RefundResult(
                                 "succeeded",
                                 "paid",

@@ -1,9 +1,11 @@
 package dev.refundfence.workflow.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
@@ -45,19 +47,19 @@ class RequestSignerTest {
             null,
             null,
             null);
-    private static final StatusRequest STATUS = new StatusRequest("shop", "r-1", "n", 1_000, null);
+    private static final StatusRequest STATUS = new StatusRequest("shop", "r-1", "n", null);
 
     @Test
-    void a_summary_is_genuine_only_for_its_question_and_its_document() {
+    void outcomes_are_signed_with_their_request() {
         var requests = new CallerRequests("shop", "s".repeat(32));
-        var question = requests.statusRequest("key", "one", 0);
-        String summary = new RequestSigner("s".repeat(32)).signAnswer("{\"state\":\"ready\"}", question.signature());
+        var request = requests.outcomesRequest(null, "one");
+        String page = SIGNER.signAnswer("{\"items\":[],\"next_cursor\":\"first\"}", request.signature());
 
-        assertThat(requests.hasValidSignature(summary, question)).isTrue();
-        assertThat(requests.hasValidSignature(summary.replace("ready", "failed"), question))
-                .isFalse();
-        assertThat(requests.hasValidSignature(summary, requests.statusRequest("key", "two", 0)))
-                .isFalse();
+        assertThat(requests.parseOutcomes(page, request).nextCursor()).isEqualTo("first");
+        assertThatThrownBy(() -> requests.parseOutcomes(page.replace("first", "forged"), request))
+                .isInstanceOf(NoAnswerException.class);
+        assertThatThrownBy(() -> requests.parseOutcomes(page, requests.outcomesRequest(null, "two")))
+                .isInstanceOf(NoAnswerException.class);
     }
 
     /** The expected values were made with Python's hmac and json, as docs/reference/signed-requests.md describes. */
@@ -70,7 +72,7 @@ class RequestSignerTest {
         assertThat(SIGNER.signPayment(PAYMENT))
                 .isEqualTo("d6ee0eafc968722ff2a2d9f24a189e4516d0b322bd7f2f83541c9ad3211f8a3a");
         assertThat(SIGNER.signStatus(STATUS))
-                .isEqualTo("463391426e40f50701e3e7037de64802b28438b32959eca728616fe3aeaaef94");
+                .isEqualTo("b6f61991ba4fdc43b597dad5738ce874ac27a349248ed9387b070b41a2d5c0a3");
         assertThat(SIGNER.signCancel(new RefundKey(new Caller("shop"), new OperationKey("r-1"))))
                 .isEqualTo("803091f14b9b2fa7459e39e3657455a9273b71ff235648edb78a95037107e7c7");
     }
