@@ -26,10 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ScriptedWorkers {
     static final Map<String, Script> SCRIPTS = new ConcurrentHashMap<>();
     static final List<Class<?>> WORKFLOWS = List.of(
-            RefundWorkflowImpl.class,
-            PaymentWorkflowImpl.class,
-            StatusWorkflowImpl.class,
-            OutcomesWorkflowImpl.class);
+            RefundWorkflowImpl.class, PaymentWorkflowImpl.class, StatusWorkflowImpl.class, OutcomesWorkflowImpl.class);
     static final String SECRET = "s".repeat(32);
     static final RequestSigner SIGNER = new RequestSigner(SECRET);
     static final WorkflowClientOptions CLIENT = WorkflowClientOptions.newBuilder()
