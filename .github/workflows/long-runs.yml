@@ -22,8 +22,6 @@ jobs:
       - uses: actions/checkout@v6
         with:
           persist-credentials: false
-          # UpgradeIT builds version 0.1.0 from the history.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -53,7 +53,7 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_rate_limits TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.operator_actions TO ${accounts};
 
 -- The only way to change text that may be personal is to erase it (db/procedures).
-GRANT EXECUTE ON PROCEDURE `${schema}`.erase_refund_jobs_v2 TO ${accounts};
+GRANT EXECUTE ON PROCEDURE `${schema}`.erase_refund_jobs TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_provider_observations TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_review_resolutions TO ${accounts};
 GRANT EXECUTE ON PROCEDURE `${schema}`.erase_operator_actions TO ${accounts};

@@ -8,7 +8,7 @@
 
 -- A resend needs reason, metadata, provider_fields and sent_request, so an open refund is left alone. A closed refund is never sent again.
 -- Only a cancel's transition can hold an operator's note: the reason for rejecting a refund that awaited its approval.
-CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs_v2(row_id BIGINT)
+CREATE PROCEDURE IF NOT EXISTS erase_refund_jobs(row_id BIGINT)
     UPDATE refund_jobs LEFT JOIN refund_transitions cancellation ON cancellation.job_id = refund_jobs.id AND cancellation.cause = 'cancelled'
     SET refund_jobs.reason = NULL, metadata = NULL, provider_fields = NULL, sent_request = NULL,
         cancellation.reason = '[erased]', content_since = NULL

@@ -81,7 +81,7 @@ record LedgerProperties(
         binder.bind("ledger", LedgerProperties.class);
         Set<String> variables = Set.of("LEDGER_DB_URL", "LEDGER_DB_USER", "LEDGER_DB_PASSWORD");
         binder.refuseUnknown(
-                new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables, Map.of()));
+                new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
         if (!binder.errors().isEmpty()) {
             throw LedgerStartException.invalidSettings(String.join("; ", binder.errors()));
         }

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.NeverDueRefunds;
-import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
@@ -21,7 +20,6 @@ import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -41,7 +39,6 @@ final class WaitingRuns {
     private static final String OPEN = "WorkflowType='RefundWorkflow' AND ExecutionStatus='Running'";
     // A run that has not waited yet shows none of these.
     private static final Set<String> WAITING_STATES = Set.of("ready", "running", "manual_review");
-    private static final Pattern OLD_ID_SUFFIX = Pattern.compile("~[0-9a-f]+$");
 
     private final Claims claims;
     private final WorkflowClient client;
@@ -123,9 +120,7 @@ final class WaitingRuns {
         String state = listed.getTypedSearchAttributes().get(RefundSearchAttributes.STATE);
         boolean waits = state != null && WAITING_STATES.contains(state);
         try {
-            if (OLD_ID_SUFFIX.matcher(id).find() || (waits && shown == null)) {
-                replaceRunOfFirstVersion(run, id);
-            } else if (waits
+            if (waits
                     && shown != null
                     && WorkflowIds.keyOf(id)
                             .map(claims::statusIfIdle)
@@ -136,24 +131,5 @@ final class WaitingRuns {
         } catch (WorkflowNotFoundException ended) {
             LOG.debug("run {} has ended since it was listed", id, ended);
         }
-    }
-
-    /**
-     * A run of version 0.1.0 shows no cause, and may have an id that the dispatcher does not wake, such as {@code refund/shop/RMA-5~7}.
-     * No worker can continue a run with such an id, so it is replaced even if the upgrade has interrupted its first send.
-     * Replacing 10,000 takes one instance 25 minutes. Meanwhile a run whose id has not changed must still answer its caller's cancel, so the
-     * workflow can also replay such histories ({@code OperatorView.labelsTimeline}).
-     */
-    private void replaceRunOfFirstVersion(WorkflowStub run, String id) {
-        run.terminate("After an upgrade, the refund goes on in a new run with the id refund/<caller>/<operation key>.");
-        WorkflowIds.keyOf(OLD_ID_SUFFIX.matcher(id).replaceFirst("")).ifPresent(key -> {
-            RefundStatus refund = claims.statusIfIdle(key);
-            if (refund != null) {
-                RefundStarts.wakeOrStart(
-                        client,
-                        new ValidRefundRequest(
-                                key, refund.paymentId(), refund.amount(), ValidRefundRequest.Extras.NONE));
-            }
-        });
     }
 }

@@ -63,12 +63,6 @@ enum IntakeProblem implements ProblemCode {
      */
     AMOUNT_INVALID(422, "Amount invalid"),
     /**
-     * Version 0.1.0 has refused this request during a dispute.
-     * Every repeat with this idempotency key is refused too. If money is still owed after the dispute, ask with a
-     * new key.
-     */
-    PAYMENT_DISPUTED(422, "Payment disputed"),
-    /**
      * The payment's balance is not the request's {@code seen_refundable_minor}, so this refund may have been made under another key. Every
      * repeat with this idempotency key is refused too. Have a person check the payment's refunds before you ask with a new key.
      */

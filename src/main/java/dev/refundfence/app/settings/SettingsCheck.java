@@ -38,9 +38,6 @@ public final class SettingsCheck {
             "refunds.rewrite-docs",
             "refunds.seed");
 
-    private static final Map<String, List<String>> SUCCESSORS =
-            Map.of("refunds.review.four-eyes-above", List.of("refunds.alone.per-payment", "refunds.alone.per-day"));
-
     private SettingsCheck() {}
 
     /** The settings of this environment, from which it removes the variables that Kubernetes adds for Services. */
@@ -148,6 +145,6 @@ public final class SettingsCheck {
             }
         });
         return new KnownSettings(
-                PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME, SUCCESSORS);
+                PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME);
     }
 }

@@ -5,7 +5,6 @@ import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settings.RefundsProperties.Db;
 import dev.refundfence.app.settings.StartRefusedException;
-import dev.refundfence.engine.books.CaseUpgrade;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -47,11 +46,12 @@ public final class DatabaseStartup {
     private static HikariDataSource openPoolAndCheckOrMigrate(DatabaseLogin login) {
         HikariDataSource pool = Databases.pool(login, "refunds", POOL_SIZE);
         try {
+            Schema.rejectUnsupported(pool);
             DatabaseChecks checks = new DatabaseChecks(new Transactions(pool), login);
             if (!checks.isUserDeniedDeletingReplies()) {
                 LOG.warn("the database user can delete evidence: the append-only tables are not protected from it;"
                         + " create a second user and run the command migrate");
-                migrateSchemaAndCases(login, null, List.of());
+                Schema.migrate(login, null, List.of());
             } else if (checks.hasExtraGrants()) {
                 LOG.warn(
                         "the database user has more rights than it needs: revoke all its rights, then run the command migrate");
@@ -93,17 +93,9 @@ public final class DatabaseStartup {
         try {
             // Only connecting is repeated. A migration that broke off needs a person (docs/how-to/upgrade.md).
             DatabaseWait.retry(() -> Databases.pool(owner, "migration", 1)).close();
-            migrateSchemaAndCases(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
+            Schema.migrate(owner, application.user(), hosts.isEmpty() ? hostsToGrantTo(application) : hosts);
         } catch (RuntimeException e) {
             throw DatabaseAdvice.MIGRATION.toStartRefusal(url, e);
-        }
-    }
-
-    private static void migrateSchemaAndCases(DatabaseLogin owner, @Nullable String user, List<String> hosts) {
-        if (Schema.migrate(owner, user, hosts)) {
-            try (HikariDataSource pool = Databases.pool(owner, "migration", 1)) {
-                CaseUpgrade.restateAll(new Transactions(pool));
-            }
         }
     }
 
@@ -115,6 +107,7 @@ public final class DatabaseStartup {
     public static <T> T runConsistencyCheck(DatabaseLogin login, Function<ConsistencyCheck, T> reading) {
         requireUrl(login.url());
         try (HikariDataSource pool = Databases.forReports(login)) {
+            Schema.rejectUnsupported(pool);
             return reading.apply(new ConsistencyCheck(new Transactions(pool)));
         } catch (RuntimeException e) {
             throw DatabaseAdvice.APPLICATION.toStartRefusal(login.url(), e);

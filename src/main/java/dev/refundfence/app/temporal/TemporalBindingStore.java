@@ -1,6 +1,5 @@
 package dev.refundfence.app.temporal;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.google.protobuf.ByteString;
 import dev.refundfence.engine.failover.NamespaceBinding;
 import io.grpc.Status;
@@ -42,8 +41,6 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     static final String WORKFLOW_ID = "refund-fence-database";
 
     private static final String MEMO_KEY = "owner";
-    private static final String SEAL_KEY = "seal";
-    private static final String MOVES_KEY = "moves";
     private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
 
     // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
@@ -60,11 +57,6 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
     private final String id;
     private final String adoptionWorkflowId;
     private final Duration timeout;
-
-    /** Version 0.1.0 refuses any further property here, and an operator may go back to it. So newer ones have memo keys of their own. */
-    @JsonIgnoreProperties(ignoreUnknown = true)
-    record StoredOwner(
-            String tables, String server, long epoch, String instance, long beat, long transfers, boolean challenged) {}
 
     private record BindingRun(WorkflowExecution execution, boolean isOpen, NamespaceBinding owner) {}
 
@@ -180,40 +172,15 @@ final class TemporalBindingStore implements NamespaceBinding.BindingStore {
         }
     }
 
-    static Memo toMemo(NamespaceBinding owner) {
-        var stored = new StoredOwner(
-                owner.tables(),
-                owner.server(),
-                owner.epoch(),
-                owner.instance(),
-                owner.beat(),
-                owner.transfers(),
-                owner.challenged());
-        Memo.Builder memo = Memo.newBuilder()
-                .putFields(MEMO_KEY, JSON.toPayload(stored).orElseThrow())
-                .putFields(MOVES_KEY, JSON.toPayload(owner.moves()).orElseThrow());
-        if (owner.seal() != null) {
-            memo.putFields(SEAL_KEY, JSON.toPayload(owner.seal()).orElseThrow());
-        }
-        return memo.build();
+    private static Memo toMemo(NamespaceBinding owner) {
+        return Memo.newBuilder()
+                .putFields(MEMO_KEY, JSON.toPayload(owner).orElseThrow())
+                .build();
     }
 
-    static NamespaceBinding fromMemo(Memo memo) {
-        StoredOwner stored = decode(memo, MEMO_KEY, StoredOwner.class);
-        return new NamespaceBinding(
-                stored.tables(),
-                stored.server(),
-                stored.epoch(),
-                stored.instance(),
-                stored.beat(),
-                stored.transfers(),
-                stored.challenged(),
-                memo.containsFields(SEAL_KEY) ? decode(memo, SEAL_KEY, String.class) : null,
-                memo.containsFields(MOVES_KEY) ? decode(memo, MOVES_KEY, Long.class) : 0);
-    }
-
-    private static <T> T decode(Memo memo, String key, Class<T> type) {
-        return JSON.fromPayload(memo.getFieldsOrDefault(key, Payload.getDefaultInstance()), type, type);
+    private static NamespaceBinding fromMemo(Memo memo) {
+        Payload stored = memo.getFieldsOrDefault(MEMO_KEY, Payload.getDefaultInstance());
+        return JSON.fromPayload(stored, NamespaceBinding.class, NamespaceBinding.class);
     }
 
     private WorkflowServiceBlockingStub stubWithTimeout() {

@@ -73,21 +73,6 @@ class WaitingRunsTest {
         assertThat(jobs).allMatch(this::wasWoken);
     }
 
-    @Test
-    @Tag("slow")
-    void a_run_that_has_not_waited_yet_is_ended_only_if_it_has_an_id_of_the_first_version() {
-        String oldId = id(jobs.getFirst()) + "~7";
-        List<String> ids = List.of(id(jobs.getFirst()), id(jobs.getLast()), oldId);
-        ids.forEach(id -> startRun(id, SearchAttributes.newBuilder().set(RefundSearchAttributes.STATE, "unaccepted")));
-        Waits.await().until(() -> ids.stream().allMatch(this::isListed));
-
-        refreshAllPages();
-
-        assertThat(temporal.client().newUntypedWorkflowStub(oldId).describe().getCloseTime())
-                .isNotNull();
-        assertThat(jobs).allMatch(job -> run(job).describe().getCloseTime() == null && !wasWoken(job));
-    }
-
     // Other tests may have left runs, each of which takes a page. Some more pages do no harm.
     private void refreshAllPages() {
         long pages =

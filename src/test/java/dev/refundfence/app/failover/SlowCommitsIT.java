@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures registrations and webhooks a second on one instance, while the server holds each commit for five milliseconds, as a synchronous
- * replica does. For comparison, a trigger makes all these commits wait for one row, as they did in version 0.1.0. The figures are printed
+ * replica does. The figures are printed
  * in lines that begin with {@code slow commits:}, and are not asserted.
  */
 @Tag("service")
@@ -55,16 +55,7 @@ class SlowCommitsIT {
                 scene = started;
                 measure("warming up, without the delay");
                 scene.query("SET GLOBAL binlog_group_commit_sync_delay = 5000");
-                scene.query("CREATE TABLE one_row (id INT PRIMARY KEY, n BIGINT) SELECT 1 AS id, 0 AS n");
-                scene.query("CREATE TRIGGER one_row BEFORE INSERT ON commit_counters FOR EACH ROW"
-                        + " UPDATE one_row SET n = n + 1");
-                measure("before, with one row");
-                assertThat(Long.parseLong(scene.query("SELECT n FROM one_row")))
-                        .as("commits that have locked the one row")
-                        .isGreaterThanOrEqualTo(2L * PAYMENTS);
-                scene.query("DROP TRIGGER one_row");
-
-                measure("after, with the pool");
+                measure("with the delay");
 
                 assertThat(scene.query("SELECT COUNT(*) FROM payments WHERE outside_minor = " + AMOUNT))
                         .isEqualTo("" + payments);

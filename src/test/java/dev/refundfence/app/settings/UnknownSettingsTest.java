@@ -75,17 +75,6 @@ class UnknownSettingsTest {
         assertThat(errors()).containsExactly(name + " is not a setting; the nearest one is " + nearest);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "refunds.review.four-eyes-above.EUR, refunds.alone.per-payment and refunds.alone.per-day",
-        "REFUNDS_REVIEW_FOUREYESABOVE_EUR, REFUNDS_ALONE_PERPAYMENT and REFUNDS_ALONE_PERDAY"
-    })
-    void former_name_is_refused_with_its_successors(String name, String successors) {
-        set(name, "5000");
-
-        assertThat(errors()).containsExactly(name + " is no longer a setting; see CHANGELOG.md, and use " + successors);
-    }
-
     @Test
     void a_sole_owner_may_act_alone_only_with_both_limits() {
         set("refunds.operators[0].roles", "reviewer");

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.mysql.cj.protocol.StandardSocketFactory;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.settings.RefundsProperties.Db;
+import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.app.startup.DatabaseStartup.DatabaseAdvice;
+import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.DatabaseWait;
@@ -17,9 +20,11 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +74,42 @@ class DatabaseStartupTest {
                     .isEmpty();
             sql.execute("DROP USER " + account);
         }
+    }
+
+    @Test
+    @Tag("service")
+    void old_database_is_rejected_untouched() {
+        SchemaAccess access = DatabaseServer.shared().freshSchema();
+        var owner = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
+        JdbcClient sql = JdbcClient.create(new DriverManagerDataSource(owner.url(), owner.user(), owner.password()));
+        sql.sql("""
+                CREATE TABLE flyway_schema_history (
+                    installed_rank INT PRIMARY KEY, version VARCHAR(50), description VARCHAR(200), type VARCHAR(20),
+                    script VARCHAR(1000), checksum INT, installed_by VARCHAR(100), installed_on TIMESTAMP,
+                    execution_time INT, success BOOLEAN)""").update();
+        sql.sql("""
+                INSERT INTO flyway_schema_history VALUES
+                    (1, '1', 'refunds', 'SQL', 'V1__refunds.sql', 1, 'owner', NOW(), 1, TRUE),
+                    (2, '2', 'refunds', 'SQL', 'V2__refunds.sql', 2, 'owner', NOW(), 1, TRUE)""").update();
+        var history = sql.sql("SELECT * FROM flyway_schema_history").query().listOfRows();
+        // With the owner's login, serve migrates the schema itself.
+        var settings = Map.of("db.url", owner.url(), "db.user", owner.user(), "db.password", owner.password());
+        Db db = new Binder(new MapConfigurationPropertySource(settings)).bindOrCreate("db", Db.class);
+        List<ThrowingCallable> migrateServeAndVerify = List.of(
+                () -> access.migrate(DatabaseStartup::migrate),
+                () -> DatabaseStartup.openPoolAndCheckOrMigrate(db),
+                () -> DatabaseStartup.runConsistencyCheck(owner, ConsistencyCheck::countOpenCases));
+
+        assertThat(migrateServeAndVerify)
+                .allSatisfy(command -> assertThatThrownBy(command)
+                        .isInstanceOf(StartRefusedException.class)
+                        .hasMessageContaining("docs/how-to/change-over.md"));
+
+        assertThat(sql.sql("SHOW TABLES").query(String.class).list()).containsExactly("flyway_schema_history");
+        assertThat(sql.sql("SHOW PROCEDURE STATUS WHERE db = DATABASE()").query().listOfRows())
+                .isEmpty();
+        assertThat(sql.sql("SELECT * FROM flyway_schema_history").query().listOfRows())
+                .isEqualTo(history);
     }
 
     /** Refuses one connection whenever a test says so, as a server does that is still starting. */

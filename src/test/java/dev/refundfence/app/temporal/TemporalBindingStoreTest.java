@@ -2,11 +2,8 @@ package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import dev.refundfence.engine.failover.NamespaceBinding;
 import dev.refundfence.services.TemporalServer;
-import io.temporal.api.common.v1.Memo;
-import io.temporal.api.common.v1.Payload;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -95,24 +92,6 @@ class TemporalBindingStoreTest {
         assertThat(registry.replace(terminated, OLD)).isFalse();
 
         assertThat(registry.read().owner()).isEqualTo(moved);
-    }
-
-    @Test
-    void record_has_only_the_properties_that_the_first_release_reads_and_unknown_ones_are_ignored() {
-        String json = """
-                {"tables":"tables","server":"a","epoch":0,"instance":"stalled","beat":1,"transfers":0,"challenged":false}""";
-        Payload written = TemporalBindingStore.toMemo(
-                        new NamespaceBinding("tables", "a", 0, "stalled", 1, 0, false, "token", 2))
-                .getFieldsOrThrow("owner");
-        assertThat(written.getData().toStringUtf8()).isEqualTo(json);
-
-        Payload newer = written.toBuilder()
-                .setData(ByteString.copyFromUtf8(json.replace("}", ",\"newer\":1}")))
-                .build();
-
-        assertThat(TemporalBindingStore.fromMemo(
-                        Memo.newBuilder().putFields("owner", newer).build()))
-                .isEqualTo(OLD);
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.refundfence.app.temporal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
@@ -18,18 +17,13 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.workflow.contract.RefundResult;
-import dev.refundfence.workflow.contract.RefundSearchAttributes;
-import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import io.temporal.common.SearchAttributes;
-import io.temporal.failure.TerminatedFailure;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What an operator finds in Temporal's UI, in a real browser, on the screen that a workflow opens with. */
 @EndToEndTest
@@ -134,31 +128,6 @@ class TemporalUiIT {
         assertThat(run("refund/tickets/RMA-10").getResult(RefundResult.class).state())
                 .isEqualTo("succeeded");
         assertThat(scene.moved("RMA-10")).containsExactly(3_000L);
-    }
-
-    @Test
-    @Timeout(120)
-    void a_run_that_an_older_version_left_waiting_under_another_id_is_replaced() {
-        askOverHttp("RMA-11", new Money(6_000, "CHF"));
-        awaitFoundBy("RMA-11", "held_approval");
-        run("refund/tickets/RMA-11").terminate("the older version had no such run");
-        WorkflowStub old = scene.shop.temporal.newUntypedWorkflowStub(
-                "RefundWorkflow",
-                WorkflowOptions.newBuilder()
-                        .setWorkflowId("refund/tickets/RMA-11~7")
-                        .setTaskQueue("without-workers")
-                        .setTypedSearchAttributes(SearchAttributes.newBuilder()
-                                .set(RefundSearchAttributes.STATE, "ready")
-                                .build())
-                        .build());
-        old.start();
-
-        assertThatThrownBy(() -> old.getResult(RefundResult.class)).hasCauseInstanceOf(TerminatedFailure.class);
-        scene.shop.await(
-                "a new run",
-                "RMA-11",
-                () -> run("refund/tickets/RMA-11").describe().getCloseTime() == null);
-        assertThat(scene.shop.refunds().cancel("RMA-11")).isEqualTo(Cancellation.CANCELLED);
     }
 
     private WorkflowStub run(String id) {

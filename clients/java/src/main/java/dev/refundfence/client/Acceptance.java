@@ -60,7 +60,6 @@ public sealed interface Acceptance {
                 "currency_invalid",
                 "currency_mismatch",
                 "amount_invalid",
-                "payment_disputed",
                 "balance_changed",
                 "exceeds_refundable");
         return permanent.contains(code) ? new Refused(code, message) : new Deferred(code, message);

@@ -1,6 +1,5 @@
 package dev.refundfence.spring;
 
-import java.util.List;
 
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
@@ -11,8 +10,7 @@ enum Dialect {
             "outbox-mysql.sql",
             "ON DUPLICATE KEY UPDATE name = name",
             "SELECT CONCAT_WS('', DATABASE()), CONCAT_WS(' ', @@hostname, @@port, RIGHT(UUID(), 12) /*!80000 , @@server_uuid */)",
-            "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000",
-            "SELECT 1 FROM information_schema.statistics WHERE table_schema = DATABASE() AND table_name = 'refund_outbox' AND index_name = 'refund_outbox_next'"),
+            "SELECT TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(3)) DIV 1000"),
     // The location query selects the schema that holds refund_outbox, not the connection's current schema, so that
     // tenants with schemas of their own can share one table in "public".
     POSTGRESQL(
@@ -22,17 +20,13 @@ enum Dialect {
             SELECT concat(current_database(), '.',
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),
                 extract(epoch FROM pg_postmaster_start_time())""",
-            "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS BIGINT)",
-            """
-            SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('refund_outbox_next') AND indisvalid
-            UNION ALL SELECT 1 FROM pg_stat_progress_create_index WHERE datname = current_database() AND relid = to_regclass('refund_outbox')"""),
+            "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS BIGINT)"),
     /** For an application's tests only. Of two concurrent inserts of one key, the second throws. */
     H2(
             "outbox-postgresql.sql",
             "",
             "SELECT CONCAT(CURRENT_CATALOG, '.', CURRENT_SCHEMA), COALESCE(DATABASE_PATH(), 'memory')",
-            "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)",
-            "SELECT 1 FROM information_schema.indexes WHERE index_schema = CURRENT_SCHEMA AND LOWER(index_name) = 'refund_outbox_next'");
+            "SELECT CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)");
 
     final String createTableScript;
 
@@ -45,28 +39,15 @@ enum Dialect {
     /** Selects the milliseconds since 1970, whatever the session's time zone is. */
     final String nowQuery;
 
-    /** Selects a row if the index {@code refund_outbox_next} is usable, or if another instance is known to be building it. */
-    final String findIndexQuery;
-
     Dialect(
             String createTableScript,
             String ignoreDuplicate,
             String locationQuery,
-            String nowQuery,
-            String findIndexQuery) {
+            String nowQuery) {
         this.createTableScript = createTableScript;
         this.ignoreDuplicateClause = ignoreDuplicate;
         this.locationQuery = locationQuery;
         this.nowQuery = nowQuery;
-        this.findIndexQuery = findIndexQuery;
-    }
-
-    /** In PostgreSQL, a concurrent build that has died leaves an invalid index behind. */
-    List<String> buildIndexStatements() {
-        String index = "refund_outbox_next ON refund_outbox (urgent, due_at)";
-        return this == POSTGRESQL
-                ? List.of("DROP INDEX CONCURRENTLY IF EXISTS refund_outbox_next", "CREATE INDEX CONCURRENTLY " + index)
-                : List.of("CREATE INDEX " + index);
     }
 
     /** {@code product} is the database's name as the JDBC driver reports it. */

@@ -1,9 +1,6 @@
 package dev.refundfence.spring;
 
 import dev.refundfence.client.TraceParent;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -14,17 +11,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.io.ClassPathResource;
-import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.core.StatementCallback;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.TransactionException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
@@ -41,7 +35,6 @@ final class Outbox {
 
     private static final Logger LOG = LoggerFactory.getLogger(Outbox.class);
     private static final int MAX_PROBLEM_LENGTH = 500;
-    private static final int UPGRADE_ATTEMPTS = 5;
     private static final int ROWS_PER_PAGE = 1_000;
     private static final Duration LEASE_PER_PAGE = Duration.ofMinutes(1);
     private static final String WHERE_CLAIM_IS_CURRENT = " WHERE kind = ? AND name = ? AND attempt = ?";
@@ -114,30 +107,24 @@ final class Outbox {
         dialect = Dialect.of(String.valueOf(product));
     }
 
-    /**
-     * Creates a missing table or upgrades an old one if {@code mayChange}, and otherwise throws for either. Then records which table the
-     * relay works on.
-     */
-    void ensureAndLocateTable(boolean mayChange) {
+    /** Creates a missing table if {@code mayCreate}, and otherwise throws for it. Then records which table the relay works on. */
+    void ensureAndLocateTable(boolean mayCreate) {
+        var script = new ClassPathResource(dialect.createTableScript, Outbox.class);
         if (!hasColumn("name")) {
-            createTable(scriptToRun(dialect.createTableScript, mayChange, "is missing: create"));
+            if (!mayCreate) {
+                throw new IllegalStateException("the table refund_outbox is missing: create it with " + script.getPath()
+                        + " from the starter's jar, or set refund-fence.outbox.create-table=true");
+            }
+            createTable(script);
         }
         if (!hasColumn("urgent")) {
-            addUrgentColumn(scriptToRun("outbox-from-0.1.sql", mayChange, "is that of version 0.1: upgrade"));
+            throw new IllegalStateException("the table refund_outbox does not match " + script.getPath()
+                    + " in the starter's jar; if an older starter created it, see docs/how-to/change-over.md");
         }
         // A multi-tenant DataSource picks the database by a thread-local, which the application's migrations may have
         // left set on this thread. A new thread has none set, and so reaches the same table as the relay's threads.
         CompletableFuture.runAsync(this::locateRelayTable, task -> new Thread(task).start())
                 .join();
-    }
-
-    private static ClassPathResource scriptToRun(String name, boolean mayChange, String advice) {
-        var script = new ClassPathResource(name, Outbox.class);
-        if (!mayChange) {
-            throw new IllegalStateException("the table refund_outbox " + advice + " it with " + script.getPath()
-                    + " from the starter's jar, or set refund-fence.outbox.create-table=true");
-        }
-        return script;
     }
 
     private void createTable(ClassPathResource script) {
@@ -150,51 +137,6 @@ final class Outbox {
             }
             LOG.warn("{} has failed, which is harmless only if another instance has run it", script.getPath(), failed);
         }
-    }
-
-    /**
-     * The statement itself is instant. But it waits for every open transaction that has used the table, and the other instances' writes
-     * queue behind it. So each attempt is cancelled after a second, which lets those writes pass.
-     */
-    private void addUrgentColumn(ClassPathResource script) {
-        var impatient = new JdbcTemplate(database);
-        impatient.setQueryTimeout(1);
-        for (int attempt = 1; !hasColumn("urgent"); attempt++) {
-            try {
-                String alter = script.getContentAsString(StandardCharsets.UTF_8);
-                relayTransactions.executeWithoutResult(status -> impatient.execute(alter));
-            } catch (DataAccessException | TransactionException | IOException failed) {
-                if (attempt == UPGRADE_ATTEMPTS) {
-                    throw new IllegalStateException(
-                            "the table refund_outbox cannot be upgraded; a long transaction may be using it", failed);
-                }
-                LOG.warn("The upgrade of refund_outbox has failed, and is tried again", failed);
-            }
-        }
-    }
-
-    /**
-     * Builds the index that a table of version 0.1 lacks, while the application goes on writing. That can take minutes, and claims are
-     * slower until then. Call it outside any transaction.
-     */
-    void buildIndexIfMissing() {
-        if (!inRelayTransaction(() -> jdbc.queryForList(dialect.findIndexQuery).isEmpty())) {
-            return;
-        }
-        jdbc.execute((StatementCallback<Boolean>) statement -> {
-            Connection connection = statement.getConnection();
-            boolean wasAutoCommit = connection.getAutoCommit();
-            // PostgreSQL builds an index concurrently only outside a transaction.
-            connection.setAutoCommit(true);
-            try {
-                for (String sql : dialect.buildIndexStatements()) {
-                    statement.execute(sql);
-                }
-            } finally {
-                connection.setAutoCommit(wasAutoCommit);
-            }
-            return true;
-        });
     }
 
     private boolean hasColumn(String column) {

@@ -29,7 +29,7 @@ final class OutboxJson {
 
     static String toJson(NewRefund refund) {
         Map<String, @Nullable Object> body = paymentIdAndAmountFields(refund.paymentId(), refund.amount());
-        body.put(isUnderstoodByVersion01(refund) ? "key" : "operation_key", refund.key());
+        body.put("key", refund.key());
         body.put("reason", refund.reason());
         body.put("metadata", new TreeMap<>(refund.metadata()));
         body.put("provider_fields", refund.providerFields().isEmpty() ? null : refund.providerFields());
@@ -40,17 +40,11 @@ final class OutboxJson {
         return write(body);
     }
 
-    // In a rolling deploy, a relay of version 0.1 ignores the fields that it does not know, and would send the rest.
-    // It cannot read a refund without "key" or a payment without "provider", and leaves that row for later.
-    private static boolean isUnderstoodByVersion01(NewRefund refund) {
-        return refund.providerFields().isEmpty() && !refund.all() && refund.seenRefundableMinor() == null;
-    }
-
     static NewPayment parsePayment(String json) {
         Map<String, Object> body = parseObject(json);
         return new NewPayment(
                 requiredText(body, "payment_id"),
-                requiredText(body, body.containsKey("provider") ? "provider" : "provider_of_seller"),
+                requiredText(body, "provider"),
                 (String) body.get("provider_account"),
                 requiredText(body, "provider_payment_id"),
                 body.containsKey("minor") ? parseAmount(body) : null,
@@ -69,7 +63,7 @@ final class OutboxJson {
             labels.forEach((label, value) -> metadata.put((String) label, (String) value));
         }
         return new NewRefund(
-                requiredText(body, body.containsKey("key") ? "key" : "operation_key"),
+                requiredText(body, "key"),
                 requiredText(body, "payment_id"),
                 parseAmount(body),
                 (String) body.get("reason"),
@@ -102,7 +96,7 @@ final class OutboxJson {
 
     private static Map<String, @Nullable Object> paymentFields(NewPayment payment) {
         Map<String, @Nullable Object> body = paymentIdAndAmountFields(payment.paymentId(), payment.captured());
-        body.put(payment.seller() == null ? "provider" : "provider_of_seller", payment.provider());
+        body.put("provider", payment.provider());
         body.put("provider_account", payment.providerAccount());
         body.put("provider_payment_id", payment.providerPaymentId());
         body.put("seller", payment.seller());

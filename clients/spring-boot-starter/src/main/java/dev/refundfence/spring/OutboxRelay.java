@@ -92,9 +92,6 @@ public final class OutboxRelay implements SmartLifecycle {
                     outbox.locateRelayTable();
                     outbox.addFeedIfMissing();
                     outbox.prunePaymentsAndPaidRefunds(settings.retention());
-                    if (settings.createTable()) {
-                        outbox.buildIndexIfMissing();
-                    }
                     return true;
                 });
                 TimeUnit.SECONDS.sleep(HOUSEKEEPING_INTERVAL_SECONDS);

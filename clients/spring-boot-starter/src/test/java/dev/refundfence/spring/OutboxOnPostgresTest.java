@@ -12,13 +12,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,38 +94,6 @@ class OutboxOnPostgresTest extends OutboxSuite {
         shop.getBean(OutboxRelay.class).drain();
 
         assertThat(service.paidRefunds()).map(NewRefund::key).containsExactly("sharing");
-    }
-
-    @Test
-    void an_upgrade_gives_way_to_a_long_transaction_and_the_relay_replaces_an_index_whose_build_has_died()
-            throws Exception {
-        JdbcTemplate jdbc = shop.getBean(JdbcTemplate.class);
-        Outbox outbox = shop.getBean(Outbox.class);
-        downgradeTable();
-        shop.getBean(TransactionTemplate.class).executeWithoutResult(status -> {
-            jdbc.queryForList("SELECT name FROM refund_outbox");
-            assertThatThrownBy(CompletableFuture.runAsync(() -> outbox.ensureAndLocateTable(true))::get)
-                    .hasMessageContaining("a long transaction");
-        });
-        outbox.ensureAndLocateTable(true);
-        assertThatThrownBy(() -> jdbc.execute(
-                        "CREATE INDEX CONCURRENTLY refund_outbox_next ON refund_outbox ((1 / (attempt - attempt)))"))
-                .hasMessageContaining("division by zero");
-
-        var relay = new OutboxRelay(
-                outbox,
-                shop.getBean(Delivery.class),
-                new RefundFenceProperties.OutboxSettings(1, Duration.ZERO, Duration.ZERO, Duration.ofDays(365), true));
-        relay.start();
-        try {
-            while (jdbc.queryForList(
-                            "SELECT 1 FROM pg_index WHERE indexrelid = to_regclass('refund_outbox_next') AND indisvalid")
-                    .isEmpty()) {
-                TimeUnit.MILLISECONDS.sleep(10);
-            }
-        } finally {
-            relay.stop();
-        }
     }
 
     private void requestAs(String tenant) {

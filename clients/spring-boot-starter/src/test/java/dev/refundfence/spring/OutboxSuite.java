@@ -21,12 +21,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -50,9 +47,7 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.core.RowMapperResultSetExtractor;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -376,23 +371,14 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_table_of_the_first_version_is_upgraded_with_its_rows_or_refused_if_migrations_own_it() {
-        request("paid", 10);
-        relay.drain();
-        request("waiting", 10);
-        downgradeTable();
-        Outbox outbox = shop.getBean(Outbox.class);
-
-        assertThatThrownBy(() -> outbox.ensureAndLocateTable(false)).hasMessageContaining("outbox-from-0.1.sql");
-        outbox.ensureAndLocateTable(true);
-        service.returnRefund("paid");
-        startFeed();
-
-        assertThat(heard()).containsExactlyInAnyOrder("paid SUCCEEDED", "waiting SUCCEEDED", "paid RETURNED");
-        assertThat(indexes()).as("the start does not wait for it").doesNotContain("refund_outbox_next");
-        outbox.buildIndexIfMissing();
-        outbox.buildIndexIfMissing();
-        assertThat(indexes()).contains("refund_outbox_next");
+    void outdated_table_is_rejected() {
+        jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN urgent TO other");
+        try {
+            assertThatThrownBy(() -> shop.getBean(Outbox.class).ensureAndLocateTable(true))
+                    .hasMessageContaining("change-over.md");
+        } finally {
+            jdbc.execute("ALTER TABLE refund_outbox RENAME COLUMN other TO urgent");
+        }
     }
 
     @Test
@@ -516,17 +502,12 @@ abstract class OutboxSuite {
     }
 
     @Test
-    void a_request_that_version_0_1_would_misread_lacks_the_field_which_that_version_requires() {
-        var plain = new NewRefund("one", "pay", euros(30));
+    void stored_request_keeps_provider_fields_and_seen_balance() {
+        NewRefund request = new NewRefund("one", "pay", euros(30))
+                .withProviderFields(Map.of("reverse_transfer", true))
+                .ifRefundableIs(euros(100));
 
-        assertThat(OutboxJson.parseObject(OutboxJson.toJson(plain))).containsKey("key");
-        assertThat(List.of(
-                        plain.withProviderFields(Map.of("reverse_transfer", true)), plain.ifRefundableIs(euros(100))))
-                .allSatisfy(request -> {
-                    String body = OutboxJson.toJson(request);
-                    assertThat(OutboxJson.parseObject(body)).doesNotContainKey("key");
-                    assertThat(OutboxJson.parseRefund(body)).isEqualTo(request);
-                });
+        assertThat(OutboxJson.parseRefund(OutboxJson.toJson(request))).isEqualTo(request);
     }
 
     @Test
@@ -830,27 +811,8 @@ abstract class OutboxSuite {
         }
     }
 
-    /** Makes the table that of version 0.1. */
-    void downgradeTable() {
-        jdbc.execute("DROP INDEX refund_outbox_next" + (isMysql() ? " ON refund_outbox" : ""));
-        jdbc.execute("ALTER TABLE refund_outbox DROP COLUMN urgent");
-    }
-
     private boolean isMysql() {
         return database.get(0).startsWith("jdbc:mysql");
-    }
-
-    private List<String> indexes() {
-        return jdbc.execute((ConnectionCallback<List<String>>) connection -> {
-            DatabaseMetaData meta = connection.getMetaData();
-            String table = meta.storesUpperCaseIdentifiers() ? "REFUND_OUTBOX" : "refund_outbox";
-            try (ResultSet rows =
-                    meta.getIndexInfo(connection.getCatalog(), connection.getSchema(), table, false, true)) {
-                return new RowMapperResultSetExtractor<>(
-                                (row, number) -> row.getString("INDEX_NAME").toLowerCase(Locale.ROOT))
-                        .extractData(rows);
-            }
-        });
     }
 
     private void finishAYearAgo() {

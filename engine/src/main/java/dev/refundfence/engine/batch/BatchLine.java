@@ -6,7 +6,6 @@ import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One line of an uploaded file, as its parser has read it. Immutable. */
@@ -72,8 +71,7 @@ public sealed interface BatchLine {
             Map<String, Object> providerFields) {
         public Request {
             metadata = Map.copyOf(metadata);
-            // The JSON of a line that version 0.1.0 has stored lacks this field.
-            providerFields = ProviderFields.copyOf(Objects.requireNonNullElse(providerFields, Map.of()));
+            providerFields = ProviderFields.copyOf(providerFields);
         }
 
         /** Without provider fields. */

@@ -39,7 +39,7 @@ public final class OperatorActions {
         ERASE_PAYMENT,
         /** A paid refund's money came back to us, and an operator marked that return as dealt with. */
         HANDLE_RETURN,
-        /** An operator had a refund in manual review looked up again. Version 0.1.0 also wrote this for {@link #RESOLVE_ALONE}. */
+        /** An operator had a refund in manual review looked up again. */
         RESOLVE,
         /** An operator decided about the money of a refund or a payment without a second operator. */
         RESOLVE_ALONE,

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationInfoService;
-import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
-import org.jooq.CloseableDSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the tables and procedures, and grants the application's user its privileges. */
@@ -36,11 +34,12 @@ public final class Schema {
      * @param applicationUser gets privileges table by table. If null or the migrating user, nothing is granted and the
      *     append-only tables are unprotected
      * @param hosts the hosts of the application user's accounts, as in {@code 'user'@'host'}
-     * @return whether an existing schema has got a new major version
+     * @throws IllegalStateException if the schema is {@linkplain #rejectUnsupported unsupported}; nothing is changed then
      */
-    public static boolean migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
+    public static void migrate(DatabaseLogin migrating, @Nullable String applicationUser, List<String> hosts) {
         List<String> locations = new ArrayList<>(List.of(MIGRATIONS, PROCEDURES));
         FluentConfiguration flyway = flyway(migrating);
+        rejectUnsupported(flyway.getDataSource());
         if (applicationUser != null && !applicationUser.equals(migrating.user())) {
             locations.add(GRANTS);
             String accounts = hosts.stream()
@@ -48,35 +47,32 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", schemaNameIn(migrating.url())));
         }
-        Flyway loaded = loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)));
-        MigrationInfoService migrations = loaded.info();
-        MigrationInfo current = migrations.current();
-        boolean isMajorUpgrade = current != null
-                && current.getState() == MigrationState.SUCCESS
-                && Stream.of(migrations.pending()).anyMatch(next -> !hasSameMajorVersion(next, current));
-        if (isMajorUpgrade) {
-            requireStoppedInstances(migrating);
-        }
-        loaded.migrate();
-        return isMajorUpgrade;
+        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)))
+                .migrate();
     }
 
-    private static void requireStoppedInstances(DatabaseLogin login) {
-        try (CloseableDSLContext sql = DSL.using(login.url(), login.user(), login.password())) {
-            // Instances leave no heartbeat under a seal. Version 1 of the schema has no seal.
-            if (sql.fetch("SHOW TABLES LIKE 'database_seal'").isNotEmpty()
-                    && sql.fetch("SELECT 1 FROM database_seal WHERE sealed_at IS NOT NULL")
-                            .isNotEmpty()) {
+    /**
+     * Rejects a schema that version 0.1 or 0.2 created, because no migration leads from there. Only reads.
+     *
+     * @throws IllegalStateException for such a schema, or if the migration history cannot be read
+     */
+    public static void rejectUnsupported(DataSource database) {
+        try (Connection connection = database.getConnection()) {
+            if (returnsRow(connection, "SHOW TABLES LIKE 'flyway_schema_history'")
+                    && returnsRow(connection, "SELECT 1 FROM flyway_schema_history WHERE script = 'V1__refunds.sql'")) {
                 throw new IllegalStateException(
-                        "the database is sealed, which hides running instances; nothing was changed: unseal it with the"
-                                + " old version, stop all instances, and migrate again");
+                        "it was created by version 0.1 or 0.2, and cannot be upgraded. Nothing was changed."
+                                + " Start with a new database, as docs/how-to/change-over.md describes.");
             }
-            if (sql.fetch("SELECT 1 FROM heartbeats WHERE NOT gone AND at > UTC_TIMESTAMP() - INTERVAL 30 SECOND")
-                    .isNotEmpty()) {
-                throw new IllegalStateException(
-                        "an instance of the old version was running in the last 30 seconds, and could not work with"
-                                + " the new schema; nothing was changed: stop all instances, wait that long, and migrate again");
-            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the schema's version cannot be read", e);
+        }
+    }
+
+    private static boolean returnsRow(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query)) {
+            return rows.next();
         }
     }
 
@@ -108,8 +104,8 @@ public final class Schema {
         return loadAcceptingNewerMinorVersions(flyway(login).locations(MIGRATIONS));
     }
 
-    // A build that knows V2 accepts V2.1, because a minor version may only add what older builds can ignore.
-    // It rejects V3, which may have rules that it does not know.
+    // A build that knows V3 accepts V3.1, because a minor version may only add what older builds can ignore.
+    // It rejects V4, which may have rules that it does not know.
     private static Flyway loadAcceptingNewerMinorVersions(FluentConfiguration flyway) {
         MigrationInfoService migrations = flyway.load().info();
         MigrationInfo current = migrations.current();

@@ -72,21 +72,19 @@ public final class Holds {
 
     /** The hexadecimal SHA-256 of the fields that an approval covers. Omits the idempotency key, so a new key needs no new approval. */
     public static String approvalDigest(RefundJobsRecord row, PaymentsRecord payment) {
-        // Without a seller and fields for the provider, the text is that of version 0.1.0, whose approvals stay valid.
-        String sentFields = SentFields.hashOfPresentValues(row);
         // No field can contain a NUL, so different refunds give different text.
         return Sha256.hex(String.join(
-                        "\0",
-                        row.getCaller(),
-                        row.getOperationKey(),
-                        row.getPaymentId(),
-                        row.getProvider(),
-                        row.getProviderAccount(),
-                        payment.getProviderPaymentId()
-                                + (payment.getSeller() == null ? "" : "\0seller " + payment.getSeller()),
-                        row.getAmountMinor().toString(),
-                        row.getCurrency())
-                + (sentFields.isEmpty() ? "" : "\0" + sentFields));
+                "\0",
+                row.getCaller(),
+                row.getOperationKey(),
+                row.getPaymentId(),
+                row.getProvider(),
+                row.getProviderAccount(),
+                payment.getProviderPaymentId(),
+                payment.getSeller() == null ? "" : payment.getSeller(),
+                row.getAmountMinor().toString(),
+                row.getCurrency(),
+                SentFields.hashOfPresentValues(row)));
     }
 
     /** Holds a new refund for approval before its row is inserted. {@code requestedBy}: the requesting operator; null for a caller. */

@@ -23,7 +23,7 @@ public final class MetadataIndex {
 
     private MetadataIndex() {}
 
-    /** Ignores the value's case, and blanks around it. The migration V2 computes the same hash in SQL. */
+    /** Ignores the value's case, and blanks around it. */
     public static String hash(String field, String value) {
         return Sha256.hex(field + "=" + value.strip().toLowerCase(Locale.ROOT)).substring(0, HASH_LENGTH);
     }

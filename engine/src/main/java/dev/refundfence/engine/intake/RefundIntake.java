@@ -778,10 +778,6 @@ public final class RefundIntake {
     /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
     private static Refused replayableRefusal(RefusalCode code, boolean isForAll) {
         String message = switch (code) {
-            // Only version 0.1.0 has stored this refusal.
-            case PAYMENT_DISPUTED ->
-                "payment_id: the payment was disputed when this refund was asked for, and a disputed payment accepts none;"
-                        + " a later refund needs a new key";
             case BALANCE_CHANGED ->
                 "seen_refundable_minor: the payment had another balance when this refund was asked for; "
                         + ADVICE_AFTER_BALANCE_CHANGED;

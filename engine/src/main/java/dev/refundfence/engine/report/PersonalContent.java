@@ -235,7 +235,7 @@ public final class PersonalContent {
     private record ErasableTable(Table<?> table, Condition isInUse, List<Link> links) {
 
         private String procedureName() {
-            return table.equals(REFUND_JOBS) ? "erase_refund_jobs_v2" : "erase_" + table.getName();
+            return "erase_" + table.getName();
         }
 
         private Field<Instant> contentSinceColumn() {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * doubt</em> while the provider may have got a send of it whose record is lost. The schema's comments on {@code database_identity} and
  * {@code closed_webhook_gaps} explain the other fields; see also docs/explanation/failover.md.
  *
- * @param webhookGapClosedAt when operators closed the gap of {@code webhookGapClosedEpoch}; null if that is unknown, or none was closed
+ * @param webhookGapClosedAt when operators closed the gap of {@code webhookGapClosedEpoch}; null if none was closed
  * @param paymentIdCorrectedAt when the provider's id of the refund's payment was last corrected; null if never
  */
 public record LostCommits(

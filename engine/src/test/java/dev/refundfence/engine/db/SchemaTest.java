@@ -4,13 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.fence.MetadataIndex;
-import dev.refundfence.engine.types.OutcomeKind;
-import dev.refundfence.engine.types.WaitsFor;
-import dev.refundfence.refund.Fence;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.sql.StatementRefusedException;
@@ -172,113 +166,5 @@ class SchemaTest {
                         .isFalse();
             }
         }
-    }
-
-    @Test
-    void version_2_waits_for_stopped_instances_and_then_brings_the_old_rows_up_to_date() {
-        try (StoreFixture old = StoreFixture.on(DatabaseServer.shared())) {
-            long callers = old.closedAsFailed().jobId();
-            long operators = old.closedAsFailed().jobId();
-            long single = old.closedAsFailed().jobId();
-            long cancelled = cancelledOperatorsRefund(old, "NULL");
-            long rejected = cancelledOperatorsRefund(old, "'rejected'");
-            Fence answered = old.sending();
-            old.answered(answered, NextAction.SEND, StoreFixture.succeeded(answered));
-            old.asOwner(
-                    "UPDATE refund_jobs SET requested_by = 'ann' WHERE id IN (%d, %d)".formatted(operators, single));
-            old.asOwner("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + answered.jobId());
-            old.asOwner(
-                    "ALTER TABLE provider_controls DROP COLUMN slowed_until, DROP COLUMN breaker_opened_at,"
-                            + " DROP COLUMN breaker_failed_probes, DROP COLUMN breaker_probe_at, DROP COLUMN breaker_probe_job_id");
-            old.asOwner("""
-                    INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, accepted_lines, totals,
-                        needs_approval, created_at, changed_by, changed_at)
-                    VALUES (1, 'shop', 'a.csv', '[]', ',', 'running', 4, 4, 1, '[]', FALSE, NOW(), 'shop', NOW())""");
-            old.asOwner("""
-                    INSERT INTO batch_verdicts (batch_id, line, verdict, payment_id, provider) VALUES (1, 1, 'ready', 'a', 'ledger'),
-                        (1, 2, 'ready', 'b', 'ledger'), (1, 3, 'refused', 'c', 'ledger'), (1, 4, 'refused', NULL, NULL)""");
-            old.asOwner("DROP TABLE waiting_files");
-            old.asOwner("DROP TABLE commit_counters");
-            old.asOwner("DROP TABLE acts_alone, daily_totals_alone");
-            old.asOwner("DROP TABLE announced_entries");
-            old.asOwner("ALTER TABLE settlement_files DROP COLUMN open_differences, DROP COLUMN count_due_at");
-            old.asOwner("DROP TABLE metadata_index, payment_aliases");
-            old.asOwner("ALTER TABLE review_resolutions DROP COLUMN to_caller");
-            old.asOwner(
-                    "UPDATE refund_jobs SET metadata = JSON_OBJECT('e.Mail', ' Zoë@Example.com', 'n', '7') WHERE id = "
-                            + callers);
-            old.asOwner("ALTER TABLE database_identity DROP COLUMN server_changed_at, DROP COLUMN moves");
-            old.asOwner("ALTER TABLE heartbeats DROP COLUMN server, DROP COLUMN written_off_at");
-            old.asOwner("ALTER TABLE closed_webhook_gaps DROP COLUMN closed_at");
-            old.asOwner("""
-                    INSERT INTO batches (id, caller, name, header, format, state, line_count, checked_lines, totals, needs_approval,
-                        digest, created_at, changed_by, changed_at)
-                    VALUES (2, 'shop', 'b.csv', '[]', ',', 'checked', 1, 1, '[]', FALSE, 'old', NOW(), 'shop', NOW())""");
-            old.asOwner("INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (2, 1, 'ready')");
-            old.asOwner("""
-                    ALTER TABLE batches DROP COLUMN pays_repeats, DROP COLUMN source_id, DROP COLUMN first_uploaded_at,
-                        DROP COLUMN source_line, DROP COLUMN recount_line, DROP COLUMN recount_unpaid, DROP COLUMN counted_failures""");
-            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN first_asked_at, DROP COLUMN shown_outside_minor");
-            old.asOwner("ALTER TABLE refund_jobs DROP COLUMN first_asked_at, DROP COLUMN confirmed_outside_minor");
-            old.asOwner("""
-                    ALTER TABLE refund_jobs DROP COLUMN provider_fields, DROP COLUMN sends_metadata, DROP COLUMN sent_fields_hash,
-                        DROP COLUMN without_reversal""");
-            old.asOwner("CREATE PROCEDURE erase_refund_jobs(row_id BIGINT) DO row_id");
-            old.asOwner("UPDATE refund_jobs SET batch_id = 1, uploaded_at = created_at WHERE id IN (%d, %d)"
-                    .formatted(callers, operators));
-            old.asOwner("""
-                    INSERT INTO batch_lines (batch_id, line, file_line, cells, operation_key, fingerprint, request)
-                    SELECT 1, id, id, '[]', operation_key, '', CONCAT('{"amountMinor":', IF(id = %d, 'null', '100'), '}')
-                    FROM refund_jobs WHERE batch_id = 1""".formatted(callers));
-            old.asOwner(
-                    "ALTER TABLE batches DROP COLUMN unhandled_lines, DROP COLUMN check_retry_at, DROP COLUMN handled_at, ADD COLUMN trial_until DATETIME(6)");
-            old.asOwner("DROP INDEX ix_batch_verdicts_waiting ON batch_verdicts");
-            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN waiting_at, DROP COLUMN seen_money");
-            old.asOwner("DELETE FROM flyway_schema_history WHERE version = '2'");
-            old.asOwner(
-                    "INSERT INTO heartbeats (instance, beat, at) VALUES ('old', 1, UTC_TIMESTAMP() + INTERVAL 1 HOUR)");
-            var owner = new DatabaseLogin(old.access.url(), old.access.migrationUser(), old.access.migrationPassword());
-
-            old.asOwner("REPLACE INTO database_seal (id, sealed_at) VALUES (1, UTC_TIMESTAMP())");
-            assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("is sealed");
-            old.asOwner("ALTER TABLE payments DROP COLUMN seller");
-            old.asOwner("ALTER TABLE batch_verdicts DROP COLUMN seller");
-            old.asOwner("DROP TABLE database_seal");
-            assertThatThrownBy(() -> Schema.migrate(owner, null, List.of())).hasMessageContaining("stop all instances");
-            old.asOwner("UPDATE heartbeats SET at = at - INTERVAL 2 HOUR");
-            assertThat(Schema.migrate(owner, null, List.of())).isTrue();
-
-            assertThat(old.rows.job(single).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
-            assertThat(old.rows.job(operators).getWaitsFor())
-                    .as("a batch's line")
-                    .isNull();
-            assertThat(old.rows.job(callers).getWaitsFor()).isNull();
-            assertThat(old.rows.job(cancelled).getWaitsFor()).isEqualTo(WaitsFor.Simple.UNPAID);
-            assertThat(old.rows.job(rejected).getWaitsFor()).isNull();
-            assertThat(old.rows.attempt(answered).getOutcome()).isEqualTo(OutcomeKind.SUCCEEDED);
-            assertThat(PaymentTables.asksForAll(old.rows.job(callers))).isTrue();
-            assertThat(PaymentTables.asksForAll(old.rows.job(operators))).isFalse();
-            List<String> indexed = old.transactions.read(
-                    sql -> sql.fetch("SELECT entry_hash FROM metadata_index WHERE job_id = " + callers)
-                            .getValues(0, String.class));
-            assertThat(indexed)
-                    .containsExactlyInAnyOrder(
-                            MetadataIndex.hash("e.Mail", "ZOË@example.com"), MetadataIndex.hash("n", "7"));
-            List<String> waitingAt =
-                    old.transactions.read(sql -> sql.fetch("SELECT waiting_at FROM batch_verdicts ORDER BY line")
-                            .getValues(0, String.class));
-            assertThat(waitingAt).containsExactly(null, "ledger", "", null);
-            List<String> batches = old.transactions.read(sql -> sql.fetch(
-                            "SELECT CONCAT_WS(' ', state, checked_lines, pays_repeats) FROM batches ORDER BY id")
-                    .getValues(0, String.class));
-            assertThat(batches).containsExactly("running 4 1", "checking 0 1");
-        }
-    }
-
-    private static long cancelledOperatorsRefund(StoreFixture old, String failureCode) {
-        long job = old.closedAsFailed().jobId();
-        old.asOwner("UPDATE refund_jobs SET requested_by = 'ann', state = 'cancelled', failure_code = %s WHERE id = %d"
-                .formatted(failureCode, job));
-        return job;
     }
 }

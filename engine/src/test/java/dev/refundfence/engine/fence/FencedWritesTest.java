@@ -8,7 +8,6 @@ import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.rules.Decision;
@@ -297,15 +296,5 @@ class FencedWritesTest {
             assertThat(store.conclude(fence, SEND, heard).refund().reason()).isEqualTo("ambiguous_lookup");
             assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
         }
-    }
-
-    /** Version 0.1.0 gave a successful send's row of {@code refund_attempts} its outcome only at the end of the claim. */
-    @Test
-    void success_that_only_the_stored_reply_shows_completes_the_refund() {
-        Fence fence = store.sending();
-        store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
-        store.rows.execute("UPDATE refund_attempts SET outcome = NULL WHERE job_id = " + fence.jobId());
-
-        assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.SUCCEEDED);
     }
 }

@@ -205,18 +205,6 @@ class RefundIntakeTest {
     }
 
     @Test
-    void a_refusal_for_a_dispute_that_an_older_version_stored_is_replayed() {
-        ValidRefundRequest request = StoreFixture.request(store.payment(), 10_001);
-        store.acceptances.accept(request);
-        store.rows.execute("UPDATE refund_jobs SET failure_code = 'payment_disputed' WHERE id = "
-                + store.rows.jobId(request.key()));
-
-        assertThat(store.acceptances.accept(request))
-                .isInstanceOfSatisfying(
-                        Refused.class, r -> assertThat(r.code()).isEqualTo(RefusalCode.PAYMENT_DISPUTED));
-    }
-
-    @Test
     void over_refund_by_twenty_concurrent_refunds_never_exceeds_what_was_captured() {
         String payment = store.payment();
         List<AcceptAnswer> answers = Together.run(IntStream.range(0, 20)

@@ -126,10 +126,9 @@ class WebhookGapTest {
             strings = {
                 "UPDATE refund_jobs SET uploaded_at = created_at - INTERVAL 1 HOUR",
                 "UPDATE refund_jobs SET first_asked_at = created_at - INTERVAL 1 HOUR",
-                "UPDATE payments SET id_corrected_at = UTC_TIMESTAMP(6)",
-                "UPDATE closed_webhook_gaps SET closed_at = NULL"
+                "UPDATE payments SET id_corrected_at = UTC_TIMESTAMP(6)"
             })
-    void review_stays_for_a_line_from_before_the_closing_a_corrected_payment_and_a_gap_that_an_old_version_closed(
+    void review_stays_for_a_line_from_before_the_closing_and_a_corrected_payment(
             String fact) {
         store.payment();
         failOver("240 HOUR");

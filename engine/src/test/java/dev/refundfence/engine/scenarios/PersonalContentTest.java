@@ -167,7 +167,7 @@ class PersonalContentTest {
         assertIsKept(first.paymentId());
 
         // Not even a direct call of the procedure erases an open refund.
-        store.rows.execute("CALL erase_refund_jobs_v2(" + open.jobId() + ")");
+        store.rows.execute("CALL erase_refund_jobs(" + open.jobId() + ")");
         assertThat(store.rows.job(open.jobId()).getSentRequest()).isEqualTo("reason=" + NAME);
     }
 

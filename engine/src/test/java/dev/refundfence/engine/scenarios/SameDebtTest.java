@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.CaseUpgrade;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -403,35 +402,6 @@ class SameDebtTest extends ReadablePayment {
             assertThat(books.cases()).containsExactly("paid_twice");
             acceptCases();
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"TRUE, []", "FALSE, [paid_twice]"})
-    void an_upgrade_merges_two_old_cases_and_keeps_them_accepted_only_if_both_were(String second, String open) {
-        turn(books.accept(3_000));
-        refundInDashboard();
-        String ofPayment = " WHERE payment_id = '" + provider.name + "'";
-        store.asOwner("UPDATE cases SET digest = 'old', accepted = TRUE" + ofPayment);
-        store.asOwner(
-                "INSERT INTO cases (caller, payment_id, job_id, reason, amount_minor, digest, opened_at, accepted)"
-                        + " SELECT caller, payment_id, job_id, reason, amount_minor, 'older', opened_at, " + second
-                        + " FROM cases" + ofPayment);
-
-        CaseUpgrade.restateAll(store.transactions);
-        store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
-
-        assertThat(books.cases()).hasToString(open);
-    }
-
-    @Test
-    void an_upgrade_opens_a_case_that_only_the_new_rules_find() {
-        turn(books.accept(3_000));
-        refundInDashboard();
-        store.asOwner("DELETE FROM cases WHERE payment_id = '" + provider.name + "'");
-
-        CaseUpgrade.restateAll(store.transactions);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
 import static dev.refundfence.engine.types.Resolution.SEND_WITHOUT_REVERSAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.report.PersonalContent;
@@ -274,17 +273,13 @@ class SentFieldsTest {
     }
 
     @Test
-    void a_key_and_an_approval_of_an_earlier_version_answer_as_before() {
-        long job = ((AcceptAnswer.Accepted) plain.intake.accept(request(GUEST, Map.of()), "ann"))
-                .refund()
-                .jobId();
+    void fields_are_not_compared_for_a_refund_without_a_hash() {
+        long job = plain.accept(request(GUEST, Map.of()));
+        // A refund that a caller has declared as history is stored like this.
         store.asOwner("UPDATE refund_jobs SET sent_fields_hash = NULL WHERE id = " + job);
 
         assertThat(sending.intake.accept(request(labels(1), REVERSAL)))
                 .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
-        assertThat(Holds.approvalDigest(store.rows.job(job), store.rows.paymentOf(job)))
-                .isEqualTo(Sha256.hex(
-                        String.join("\0", "shop", payment, payment, "stripe", "acct_1/test", payment, "3000", "EUR")));
     }
 
     @ParameterizedTest

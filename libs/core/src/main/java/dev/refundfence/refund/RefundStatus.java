@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param nextAction whether it is next sent or looked up; means nothing once it has ended
  * @param attempt how often workers have claimed it, each time for at most one provider call
  * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, and when it is closed
- * @param waitsFor the cause of an open refund's wait, such as {@code held_approval} (docs/how-to/temporal-ui.md); null once it is closed,
- *     and in the histories of version 0.1.0
+ * @param waitsFor the cause of an open refund's wait, such as {@code held_approval} (docs/how-to/temporal-ui.md); null once it is closed
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
  * @param moved what the provider has paid, which operators may have accepted although it is not {@code amount}; null until it is paid

@@ -31,8 +31,6 @@ public enum RefusalCode implements LowerCaseEnum {
     PROVIDER_UNAVAILABLE,
     /** The amount is not positive, too large, or not expressible at the payment's provider. */
     AMOUNT_INVALID,
-    /** The payment was disputed. Only the repeat of a request that version 0.1.0 has refused gets this code. */
-    PAYMENT_DISPUTED,
     /** The payment's refundable balance is not the one that the request says its sender has seen. */
     BALANCE_CHANGED,
     /** The amount is more than is left to refund of the payment. */

@@ -210,7 +210,7 @@ class MoneyStatusTest {
 
     @Test
     void a_closed_refund_of_a_disputed_payment_is_not_promised_to_go_on() {
-        SampleRefund refused = failed("payment_disputed").with(it -> it.isDisputed = true);
+        SampleRefund refused = failed("exceeds_refundable").with(it -> it.isDisputed = true);
 
         assertThat(refused.summary().when()).contains("will not be sent").doesNotContain("take up");
     }

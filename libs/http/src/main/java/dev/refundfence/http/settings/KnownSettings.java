@@ -20,15 +20,13 @@ import org.springframework.core.ResolvableType;
  * @param adapterKeys by group, such as {@code refunds.providers.stripe}, the keys that no record declares, such as {@code api-key}
  * @param uncheckedGroups the groups whose keys cannot be known
  * @param otherNames variables and system properties that are read by their exact name, such as {@code REFUNDS_PLUGINS}
- * @param successors by a key or group of an earlier version, the keys that have replaced it
  */
 public record KnownSettings(
         String prefix,
         Class<?> type,
         Map<String, Set<String>> adapterKeys,
         Set<String> uncheckedGroups,
-        Set<String> otherNames,
-        Map<String, List<String>> successors) {
+        Set<String> otherNames) {
 
     private static final Pattern SEPARATORS = Pattern.compile("[^A-Za-z0-9]");
 
@@ -36,15 +34,6 @@ public record KnownSettings(
         adapterKeys = Map.copyOf(adapterKeys);
         uncheckedGroups = Set.copyOf(uncheckedGroups);
         otherNames = Set.copyOf(otherNames);
-        successors = Map.copyOf(successors);
-    }
-
-    /** The keys that have replaced {@code name}, which may be written as a key or as a variable; empty if it never was a setting. */
-    List<String> successorsOf(String name) {
-        return successors.entrySet().stream()
-                .filter(old -> letters(name).startsWith(letters(old.getKey())))
-                .flatMap(old -> old.getValue().stream())
-                .toList();
     }
 
     /**

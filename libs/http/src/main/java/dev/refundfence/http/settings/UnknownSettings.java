@@ -144,12 +144,6 @@ final class UnknownSettings {
     private String error(ConfigurationProperty given, boolean isEnvironment) {
         // Cut, because --refunds.db.password:secret is all name.
         String name = spelling(given).replaceFirst("(?s)[^\\w.\\[\\]-].*", "");
-        List<String> successors = known.successorsOf(name).stream()
-                .map(key -> isEnvironment ? KnownSettings.variableName(key) : key)
-                .toList();
-        if (!successors.isEmpty()) {
-            return name + " is no longer a setting; see CHANGELOG.md, and use " + String.join(" and ", successors);
-        }
         boolean lacksPrefix = known.isTopLevel(given.getName().getElement(0, ConfigurationPropertyName.Form.UNIFORM));
         String key = known.nearest(lacksPrefix ? known.prefix() + "." + name : name);
         String nearest = isEnvironment ? KnownSettings.variableName(key) : key;

@@ -1,25 +1,25 @@
--- All tables of the refund processor, for MySQL 8.4 or newer and MariaDB 11.4 or newer. Start with refund_jobs.
--- This file was released with version 0.1.0 and never changes. Change a table in a new migration (CONTRIBUTING.md).
+-- All tables of Refund Fence, for MySQL 8.4 or newer and MariaDB 11.4 or newer. Start with refund_jobs.
+-- Edit this file until 0.3.0 is released. After that, change a table in a new migration (CONTRIBUTING.md).
+-- The numbering starts at 3, so that this schema can never be mistaken for one of the unsupported schemas 1 and 2.
 --
 -- Text is compared byte for byte (utf8mb4_bin), so A and a are two keys.
 -- Times are UTC and come from the database's own clock. Amounts are integer minor units, such as cents.
 -- There are no foreign keys, because their shared locks deadlock concurrent refunds of one payment (docs/reference/sql.md).
--- ./refunds verify checks what they would.
--- The application's user may neither update nor delete the rows of a table that is called append-only here
--- (db/grants/afterMigrate.sql).
+-- ./refunds verify checks the references instead.
+-- The application's user cannot update or delete the rows of an append-only table (db/grants/afterMigrate.sql).
 -- A table with content_since has text that may be personal. The column says when that text was stored, and is null once a
--- procedure of db/procedures has erased the text (docs/how-to/retention.md). Nothing else changes an append-only row.
--- jOOQ generates its classes from this file, and skips what is marked for it to ignore.
+-- procedure in db/procedures has erased the text (docs/how-to/retention.md).
+-- jOOQ generates its classes from this file, and skips the parts that are marked "jooq ignore".
 
 
 -- Refunds and their fence -------------------------------------------------------------------------------------------
 
 -- One refund, identified by its caller and its operation key.
--- Each claim raises attempt, and every later write names state, attempt and claim_id in its WHERE clause: the fence.
+-- Each claim raises attempt, and every later write has state, attempt and claim_id in its WHERE clause. That is the fence.
 CREATE TABLE refund_jobs (
     id                 BIGINT       NOT NULL AUTO_INCREMENT,
 
-    -- The refund request. Only an erasure changes it, by removing reason and metadata.
+    -- The refund request. Only an erasure changes it, by removing reason, metadata and provider_fields.
     -- request_hash tells a repeated request from a different one under the same key.
     caller             VARCHAR(64)  NOT NULL,
     operation_key      VARCHAR(128) NOT NULL,
@@ -27,12 +27,19 @@ CREATE TABLE refund_jobs (
     payment_id         VARCHAR(128) NOT NULL,
     provider           VARCHAR(32)  NOT NULL,
     provider_account   VARCHAR(128) NOT NULL,
-    -- The idempotency key that the provider sees. It is replaced only if it would just get the old refusal again (KeyRenewal).
+    -- The idempotency key that the provider sees. It is replaced only if it would just get the same decline again (KeyRenewal).
     provider_key       VARCHAR(64)  NOT NULL,
     amount_minor       BIGINT       NOT NULL,
     currency           CHAR(3)      NOT NULL,
     reason             VARCHAR(500) NULL,
     metadata           JSON         NULL,
+    -- Extra fields for the provider, such as reverse_transfer.
+    provider_fields    JSON         NULL,
+    -- Whether the account was set to send metadata to its provider when the refund was accepted.
+    sends_metadata     BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- A hash of the metadata and fields that go to the provider, for comparing a repeated request even after an erasure
+    -- (SentFields). Empty if there are none. Null for a refund that another system made, whose fields are not compared.
+    sent_fields_hash   VARCHAR(64)  NULL,
     approval_required  BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The operator who requested the refund; null if its caller did.
     requested_by       VARCHAR(128) NULL,
@@ -47,6 +54,9 @@ CREATE TABLE refund_jobs (
     -- when the line was checked, or 0. A single refund has both in review_resolutions.
     approved_digest    CHAR(64)     NULL,
     newest_checked     BIGINT       NULL,
+    -- Copied from the line's batch_verdicts row: first_asked_at, and shown_outside_minor if the batch's start confirmed it.
+    first_asked_at     DATETIME(6)  NULL,
+    confirmed_outside_minor BIGINT  NULL,
 
     -- The fence. Another claim may take the refund over after lease_until.
     state              VARCHAR(16)  NOT NULL,
@@ -86,6 +96,8 @@ CREATE TABLE refund_jobs (
     doubt_cleared_epoch BIGINT       NOT NULL DEFAULT 0,
     -- A cancel came while a failover may have lost a send. The refund is not sent, and is closed once no send is found.
     cancel_requested   BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- Operators have decided that the refund takes nothing back from the payment's seller.
+    without_reversal   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
     pending_reason     VARCHAR(255) NULL,
     review_reason      VARCHAR(64)  NULL,
@@ -93,7 +105,7 @@ CREATE TABLE refund_jobs (
     -- The amount that the caller was told is paid. The currency is null unless it differs from the requested one.
     moved_minor        BIGINT       NULL,
     moved_currency     CHAR(3)      NULL,
-    -- refused: the request was refused at acceptance. ended_unpaid: the caller was at some time told that the refund is not paid.
+    -- refused: the request was rejected at intake. ended_unpaid: the caller was at some time told that the refund is not paid.
     refused            BOOLEAN      NOT NULL DEFAULT FALSE,
     ended_unpaid       BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at         DATETIME(6)  NOT NULL,
@@ -139,7 +151,7 @@ CREATE INDEX ix_refund_jobs_payment ON refund_jobs (caller, payment_id, summed);
 -- A caller's own lists.
 CREATE INDEX ix_refund_jobs_caller_state ON refund_jobs (caller, state, created_at);
 CREATE INDEX ix_refund_jobs_caller ON refund_jobs (caller, created_at);
--- Operators' lists and searches. Whoever searches by the provider's id may not know the account.
+-- Operators' lists and searches. A search by the provider's id may not name the account.
 CREATE INDEX ix_refund_jobs_created ON refund_jobs (created_at);
 CREATE INDEX ix_refund_jobs_provider_state ON refund_jobs (provider, state, created_at);
 CREATE INDEX ix_refund_jobs_waiting ON refund_jobs (waits_for, provider, waiting_since, id);
@@ -152,7 +164,7 @@ CREATE TABLE refund_attempts (
     job_id         BIGINT       NOT NULL,
     attempt        BIGINT       NOT NULL,
     claim_id       CHAR(36)     NOT NULL,
-    -- The claim's call: send, or reconcile for a look-up.
+    -- The claim's call: send, or reconcile for a lookup.
     kind           VARCHAR(16)  NOT NULL,
     worker         VARCHAR(128) NOT NULL,
     claimed_at     DATETIME(6)  NOT NULL,
@@ -165,7 +177,7 @@ CREATE TABLE refund_attempts (
     -- The provider's Retry-After, in milliseconds.
     retry_after_ms BIGINT       NULL,
     -- At a provider without keys: the payment's refunded total as this claim has read it, and the reply's fields.
-    -- A send commits the total from before the call with called_at, and look-ups compare their totals with it.
+    -- A send commits the total from before the call with called_at, and lookups compare their totals with it.
     refunded_minor BIGINT       NULL,
     payment_read   VARCHAR(1000) NULL,
     -- Whether the setting only-refunder said, when this send began, that nobody else refunds on this account.
@@ -199,6 +211,17 @@ CREATE TABLE refund_transitions (
 
 CREATE INDEX ix_refund_transitions_job ON refund_transitions (job_id, id);
 
+-- Lets operators search refunds by metadata (MetadataIndex). One row for each entry, with a hash of its name and its value
+-- in lower case. created_at is the refund's. An erasure deletes the refund's rows.
+CREATE TABLE metadata_index (
+    job_id     BIGINT      NOT NULL,
+    entry_hash CHAR(32)    NOT NULL,
+    created_at DATETIME(6) NOT NULL,
+    CONSTRAINT pk_metadata_index PRIMARY KEY (job_id, entry_hash)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_metadata_index_entry ON metadata_index (entry_hash, created_at, job_id);
+
 
 -- Payments and what left them ---------------------------------------------------------------------------------------
 
@@ -210,6 +233,9 @@ CREATE TABLE payments (
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
+    -- The seller's account that holds the payment, such as a Stripe Connect account; null for the merchant's own payment.
+    -- It cannot change once a refund was sent.
+    seller              VARCHAR(128) NULL,
     currency            CHAR(3)      NOT NULL,
     captured_minor      BIGINT       NOT NULL,
     -- When the caller last corrected the provider or its payment id; null if never. Checks before then saw another payment.
@@ -226,8 +252,8 @@ CREATE TABLE payments (
     -- When the payment is next read at its provider; null if never. A read is void if read_version rose after it began.
     read_due_at         DATETIME(6)  NULL,
     read_version        BIGINT       NOT NULL DEFAULT 0,
-    -- When a request of the caller was first refused, stored or not, so that the caller may still repeat it.
-    -- A request under the key of an operator's open refund counts as refused, because operators can still reject that.
+    -- When a request of the caller was first rejected, whether or not it was stored. The caller may still repeat it.
+    -- A request under the key of an operator's open refund counts as rejected, because that refund can still be turned down.
     first_refused_at    DATETIME(6)  NULL,
     -- True if only the caller's own, trouble-free refunds took money, so that most need not be loaded (PaymentBooks.isPlain).
     plain               BOOLEAN      NOT NULL DEFAULT TRUE,
@@ -240,10 +266,20 @@ CREATE TABLE payments (
     CONSTRAINT ck_payments_not_over_refunded CHECK
         (outside_minor >= 0 AND reserved_minor + refunded_minor + outside_minor - excess_minor <= captured_minor)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
--- Whoever searches by the provider's id may not know the account.
+-- A search by the provider's id may not name the account.
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
+
+-- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.
+CREATE TABLE payment_aliases (
+    alias               VARCHAR(255) NOT NULL,
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    CONSTRAINT pk_payment_aliases PRIMARY KEY (alias, provider, provider_account)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Payments, registered or not, that must be read at their provider because a report contradicts our records (PaymentReads).
 -- No refund of such a payment is sent.
@@ -252,13 +288,13 @@ CREATE TABLE read_requests (
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
     requested_at        DATETIME(6)  NOT NULL,
-    -- Whether the provider cannot be asked or has not answered in time, so that operators must look.
+    -- Whether the provider cannot be read or has not responded in time, so that operators must look.
     overdue             BOOLEAN      NOT NULL DEFAULT FALSE,
     CONSTRAINT pk_read_requests PRIMARY KEY (provider, provider_account, provider_payment_id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). This is a refund's business row: it is
--- booked in the transaction that ends the refund. A row changes only under its payment's lock.
+-- One movement of money to a customer, whoever caused it (docs/explanation/outflows.md). A refund's outflow is booked in the
+-- transaction that ends the refund. A row changes only under its payment's lock.
 CREATE TABLE outflows (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
@@ -292,7 +328,7 @@ CREATE TABLE outflows (
 
     -- Whether operators have ever decided on it or relied on it. It is then polled, even after a proof.
     watched             BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The fencing token of its look-ups: each claim and each change raises it, which discards older look-ups' results.
+    -- The fencing token of its lookups: each claim and each change raises it, which discards older lookups' results.
     attempt             BIGINT       NOT NULL DEFAULT 0,
     next_look_up_at     DATETIME(6)  NULL,
 
@@ -321,7 +357,7 @@ CREATE INDEX ix_outflows_outside ON outflows (state, kind, provider, provider_ac
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
 -- Questions for operators about a payment's outflows. Each recount of the payment adds the new ones and deletes the settled ones.
--- A refund in review is not repeated here. digest covers the facts, so an accepted case opens anew when they change.
+-- Refunds in review are not listed here. digest covers the facts, so an accepted case reopens when they change.
 CREATE TABLE cases (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     caller       VARCHAR(64)  NOT NULL,
@@ -339,8 +375,8 @@ CREATE TABLE cases (
 
 CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
--- Two operators' answer to whether a refund (job_id) duplicates an outflow or another refund (other_job_id). paid is true for
--- already_paid, with other_job_id if the outflow pays a refund of the same debt, and false for both_owed. Append-only.
+-- Operators' decision on whether a refund (job_id) duplicates an outflow or another refund (other_job_id).
+-- paid is true for already_paid and false for both_owed. Append-only.
 CREATE TABLE suspect_answers (
     id           BIGINT       NOT NULL AUTO_INCREMENT,
     caller       VARCHAR(64)  NOT NULL,
@@ -398,8 +434,14 @@ CREATE TABLE batches (
     pause           VARCHAR(16)  NULL,
     -- Why the batch is paused or cancelled, or why its check is waiting.
     note            VARCHAR(500) NULL,
+    -- Set if this batch retries another's unpaid lines: that batch, when the first batch of the chain was uploaded, and
+    -- the last source line that was examined. source_line is null once all unpaid lines are copied.
+    source_id       BIGINT       NULL,
+    first_uploaded_at DATETIME(6) NULL,
+    source_line     INT          NULL,
 
-    -- How many lines are stored, and three cursors: how many lines are checked, turned into refunds, and cancelled.
+    -- How many lines are stored, how many are checked, and how many come before the first that still waits to become a refund.
+    -- cancelled_lines is set to line_count once a cancel has closed the unsent refunds.
     line_count      INT          NOT NULL DEFAULT 0,
     checked_lines   INT          NOT NULL DEFAULT 0,
     accepted_lines  INT          NOT NULL DEFAULT 0,
@@ -408,6 +450,8 @@ CREATE TABLE batches (
     -- only if its cursor is unchanged. A lease that ended long ago, while work is left, shows that the batch is stuck.
     runner          CHAR(36)     NULL,
     runner_until    DATETIME(6)  NULL,
+    -- When the check next tries to read a payment that its provider did not return.
+    check_retry_at  DATETIME(6)  NULL,
 
     -- The result of the check: the sums as a JSON array, and the digest that an approval must repeat.
     totals          MEDIUMTEXT   NOT NULL,
@@ -416,12 +460,21 @@ CREATE TABLE batches (
     -- The operator who approved the batch; null before the start, and if its caller has started it.
     approved_by     VARCHAR(128) NULL,
     started_at      DATETIME(6)  NULL,
+    -- False if the batch was started with the choice to skip the lines that look repeated.
+    pays_repeats    BOOLEAN      NOT NULL DEFAULT TRUE,
     -- The epoch of database_identity at the start, or at an operator's last resume. A later loss of commits stops the batch.
     epoch           BIGINT       NOT NULL DEFAULT 0,
     -- A batch starts on trial: its first ten refunds are sent, and it pauses if six of them fail for one cause.
-    -- trial_until is when those ten were accepted. Until they have results, no refund that became due later is sent.
     on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
-    trial_until     DATETIME(6)  NULL,
+
+    -- How many lines are left unpaid (UnpaidLines). Reset to 0 when they are checked again or marked as handled.
+    unhandled_lines INT          NOT NULL DEFAULT 0,
+    handled_at      DATETIME(6)  NULL,
+    -- While unhandled_lines is being recounted: the last line that was examined, and the count so far.
+    recount_line    INT          NULL,
+    recount_unpaid  INT          NOT NULL DEFAULT 0,
+    -- How many of the batch's refunds had failed or were cancelled at the last count. Null while lines still wait.
+    counted_failures INT         NULL,
 
     created_at      DATETIME(6)  NOT NULL,
     -- The last change of state; during the upload, the last stored chunk.
@@ -442,6 +495,8 @@ CREATE TABLE batches (
 CREATE INDEX ix_batches_open ON batches (ended_at, state);
 CREATE INDEX ix_batches_caller ON batches (caller, id);
 CREATE INDEX ix_batches_content ON batches (content_since);
+CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
+CREATE INDEX ix_batches_recount ON batches (recount_line);
 
 -- A line as it was uploaded. line counts from 1 without gaps; file_line is the number that a spreadsheet shows.
 -- Only the lines of an upload that did not become a batch are deleted.
@@ -451,9 +506,9 @@ CREATE TABLE batch_lines (
     file_line     BIGINT       NOT NULL,
     cells         MEDIUMTEXT   NOT NULL,
     operation_key VARCHAR(128) NULL,
-    -- Equal for two lines that ask for the same refund.
+    -- Equal for two lines that request the same refund.
     fingerprint   CHAR(32)     NOT NULL,
-    -- Either what the line asks for, as JSON, or why it cannot be read.
+    -- Either the line's request, as JSON, or why it cannot be read.
     request       MEDIUMTEXT   NULL,
     error_code    VARCHAR(32)  NULL,
     error_message VARCHAR(500) NULL,
@@ -464,8 +519,7 @@ CREATE TABLE batch_lines (
 CREATE INDEX ix_batch_lines_key ON batch_lines (batch_id, operation_key, fingerprint, line);
 CREATE INDEX ix_batch_lines_content ON batch_lines (content_since);
 
--- The result of checking a line. The line can still be refused when it is to become a refund, but its payment and its
--- amount never change.
+-- The result of checking a line. The line can still be rejected when it becomes a refund, but its payment and amount never change.
 CREATE TABLE batch_verdicts (
     batch_id            BIGINT       NOT NULL,
     line                INT          NOT NULL,
@@ -478,23 +532,50 @@ CREATE TABLE batch_verdicts (
     provider            VARCHAR(32)  NULL,
     provider_account    VARCHAR(128) NULL,
     provider_payment_id VARCHAR(255) NULL,
+    seller              VARCHAR(128) NULL,
     captured_minor      BIGINT       NULL,
     currency            CHAR(3)      NULL,
     amount_minor        BIGINT       NULL,
     -- The id of the payment's newest refund at the check, or 0. The preview did not include any refund with a higher id.
     newest_checked      BIGINT       NULL,
+    -- A hash of the refunds and outflows that the check saw (SeenMoney). Null if the payment was not registered then.
+    seen_money          CHAR(32)     NULL,
+    -- The external money that the check saw, if the preview warned that the line may already be paid (ConfirmedMoney).
+    shown_outside_minor BIGINT       NULL,
+    -- The upload time of an earlier batch that left a line of this payment unpaid; null if there is none.
+    first_asked_at      DATETIME(6)  NULL,
+    -- A line becomes a refund shortly before its send. Until then, this is the provider that it waits for.
+    -- It is empty for a caller's unpaid line that is not yet noted on its payment.
+    waiting_at          VARCHAR(32)  NULL,
     CONSTRAINT pk_batch_verdicts PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, line);
--- These two find a batch's earlier lines for the same payment, by the caller's id or the provider's.
-CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (batch_id, payment_id);
+-- A batch's lines for one payment, by the provider's id.
 CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (batch_id, provider_payment_id);
+CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
+-- A payment's lines in all batches.
+CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
+
+-- An uploaded file that waits at the desk until its columns are mapped (WaitingFiles). An operator has at most one.
+-- It holds personal data, and is deleted when it becomes a batch, or after an hour.
+CREATE TABLE waiting_files (
+    uploaded_by VARCHAR(128) NOT NULL,
+    id          CHAR(36)     NOT NULL,
+    -- Counts from 0. The last part is empty, and shows that the file is complete.
+    part        INT          NOT NULL,
+    name        VARCHAR(200) NOT NULL,
+    content     MEDIUMBLOB   NOT NULL,
+    created_at  DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_waiting_files PRIMARY KEY (uploaded_by, id, part)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_waiting_files_created ON waiting_files (created_at);
 
 
 -- Evidence ----------------------------------------------------------------------------------------------------------
 
--- Whatever a provider or a person said about a refund, however late it came. Append-only.
+-- Everything that a provider or a person reported about a refund, however late it arrived. Append-only.
 CREATE TABLE provider_observations (
     id                  BIGINT       NOT NULL AUTO_INCREMENT,
     provider            VARCHAR(32)  NOT NULL,
@@ -504,26 +585,26 @@ CREATE TABLE provider_observations (
     kind                VARCHAR(16)  NOT NULL,
     -- Null for an orphan, which matched no refund when it came.
     job_id              BIGINT       NULL,
-    -- The claim whose call got this reply; null if it is no reply.
+    -- The claim whose call got this response; null for a webhook or a settlement line.
     attempt             BIGINT       NULL,
     provider_key        VARCHAR(64)  NULL,
     provider_refund_id  VARCHAR(255) NULL,
     outcome             VARCHAR(32)  NOT NULL,
     detail              VARCHAR(500) NULL,
-    -- The provider's own sentence about a refusal, a failure or an error. For operators only: it may quote personal data.
+    -- The provider's own message about a decline, a failure or an error. For operators only: it may quote personal data.
     reason              VARCHAR(500) NULL,
-    -- Why a refused or failed refund needs an operator; null if the refusal is final. Also insufficient_balance for a refund
+    -- Why a declined or failed refund needs an operator; null if that is final. Also insufficient_balance for a refund
     -- that the provider has queued until a top-up.
-    -- replayed: whether a refusal only repeats the provider's stored reply to an earlier request with the same key.
+    -- replayed: whether a decline only repeats the provider's stored response to an earlier request with the same key.
     review_reason       VARCHAR(32)  NULL,
     replayed            BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The refund's status as the provider spells it.
     status_word         VARCHAR(64)  NULL,
     amount_minor        BIGINT       NULL,
     currency            CHAR(3)      NULL,
-    -- The number by which the customer's bank finds the refund, such as an ARN.
+    -- The reference by which the customer's bank finds the refund, such as an acquirer reference number (ARN).
     bank_reference      VARCHAR(255) NULL,
-    -- True for a proof. False for a hint, which only causes a look-up.
+    -- True for a proof. False for a hint, which only causes a lookup.
     is_proof            BOOLEAN      NOT NULL,
     payload             MEDIUMTEXT   NOT NULL,
     received_at         DATETIME(6)  NOT NULL,
@@ -582,14 +663,19 @@ CREATE TABLE settlement_files (
     progress_at      DATETIME(6)  NOT NULL,
     stored_at        DATETIME(6)  NULL,
     compared_at      DATETIME(6)  NULL,
+    -- How many differences were open at the last count, for the inbox (OpenDifferences).
+    open_differences BIGINT       NOT NULL DEFAULT 0,
+    -- When they are next counted. Null until the comparison ends, and again once none is open or can still open.
+    count_due_at     DATETIME(6)  NULL,
     CONSTRAINT pk_settlement_files PRIMARY KEY (id),
     CONSTRAINT uk_settlement_files_content UNIQUE (provider, provider_account, sha256)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_settlement_files_compared ON settlement_files (compared_at);
+CREATE INDEX ix_settlement_files_count_due ON settlement_files (count_due_at);
 
 -- A file's lines about refunds; payments, fees and payouts are not kept. Append-only.
--- provider_payment_ids is separated by blanks. entry identifies one booking at the provider, in every report that has it.
+-- provider_payment_ids is separated by spaces. entry identifies one booking at the provider, in every report that has it.
 CREATE TABLE settlement_lines (
     file_id              BIGINT       NOT NULL,
     line                 BIGINT       NOT NULL,
@@ -640,7 +726,7 @@ CREATE TABLE review_resolutions (
     -- The refund and its attempt at the time; null for a decision about the payment.
     job_id             BIGINT        NULL,
     attempt            BIGINT        NULL,
-    -- request_hash recognises a repeated request; for 'send' it is the digest of what would be sent. Any other
+    -- request_hash recognizes a repeated request; for 'send' it is the digest of what would be sent. Any other
     -- resolution can be approved only while the facts have this version.
     request_hash       CHAR(64)      NOT NULL,
     version            CHAR(32)      NOT NULL,
@@ -655,6 +741,8 @@ CREATE TABLE review_resolutions (
     outflow_id         BIGINT        NULL,
     case_id            BIGINT        NULL,
     dispute_id         VARCHAR(255)  NULL,
+    -- The caller to which move_payment gives the payment; null for every other resolution.
+    to_caller          VARCHAR(64)   NULL,
     evidence           VARCHAR(1000) NOT NULL,
     reason             VARCHAR(1000) NOT NULL,
     -- The provider's refund and the amount that operators name. Amount and currency are null where they are as requested.
@@ -680,6 +768,31 @@ CREATE INDEX ix_review_resolutions_job ON review_resolutions (job_id, id);
 CREATE INDEX ix_review_resolutions_payment ON review_resolutions (caller, payment_id, job_id);
 CREATE INDEX ix_review_resolutions_status ON review_resolutions (status);
 CREATE INDEX ix_review_resolutions_content ON review_resolutions (content_since);
+
+-- Each refund or decision that one operator made without a second approver (AloneLimits). The audit log says who and when.
+CREATE TABLE acts_alone (
+    id                  BIGINT       NOT NULL AUTO_INCREMENT,
+    -- The payment as its provider knows it, so that registering it under another caller or id does not renew its limit.
+    provider            VARCHAR(32)  NOT NULL,
+    provider_account    VARCHAR(128) NOT NULL,
+    provider_payment_id VARCHAR(255) NOT NULL,
+    -- Null for a decision about the payment.
+    operation_key       VARCHAR(128) NULL,
+    amount_minor        BIGINT       NOT NULL,
+    currency            CHAR(3)      NOT NULL,
+    CONSTRAINT pk_acts_alone PRIMARY KEY (id),
+    CONSTRAINT ck_acts_alone_amount CHECK (amount_minor > 0)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+CREATE INDEX ix_acts_alone_payment ON acts_alone (provider_payment_id);
+
+-- The sum of one day's acts_alone. utc_day is the midnight at which the day starts.
+CREATE TABLE daily_totals_alone (
+    currency    CHAR(3)     NOT NULL,
+    utc_day     DATETIME(6) NOT NULL,
+    total_minor BIGINT      NOT NULL,
+    CONSTRAINT pk_daily_totals_alone PRIMARY KEY (currency, utc_day)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- Orphans that a person has explained. The explanation is in operator_actions. Append-only.
 CREATE TABLE dismissed_orphans (
@@ -715,6 +828,22 @@ CREATE INDEX ix_operator_actions_refund ON operator_actions (operation_key, at);
 CREATE INDEX ix_operator_actions_payment ON operator_actions (payment_id);
 CREATE INDEX ix_operator_actions_content ON operator_actions (content_since);
 
+-- One row: which inbox entries have been announced in the operators' chat (AnnouncedEntries).
+CREATE TABLE announced_entries (
+    id          INT         NOT NULL,
+    -- A line for each entry, with a hash of its identity and its size.
+    entries     MEDIUMTEXT  NOT NULL,
+    -- How many notices were started. Every update names it, so that of several instances only one sends the next.
+    notices     BIGINT      NOT NULL,
+    -- No further notice is sent before this time.
+    quiet_until DATETIME(6) NOT NULL,
+    CONSTRAINT pk_announced_entries PRIMARY KEY (id),
+    CONSTRAINT ck_announced_entries_one_row CHECK (id = 1)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+
+-- Logins ------------------------------------------------------------------------------------------------------------
+
 -- The desk's sessions, in the tables of Spring Session JDBC. Times are milliseconds since 1970.
 -- The cookie and the attributes are encrypted with a key that the database does not have, so these rows let nobody log in.
 CREATE TABLE SPRING_SESSION (
@@ -739,9 +868,8 @@ CREATE TABLE SPRING_SESSION_ATTRIBUTES (
     CONSTRAINT fk_spring_session_attributes FOREIGN KEY (SESSION_PRIMARY_ID) REFERENCES SPRING_SESSION (PRIMARY_ID) ON DELETE CASCADE
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The newest token that was seen of each account of the single sign-on: whose account it is, and its roles and
--- callers, separated by commas: "reviewer,caller:shop".
--- issuer and subject are SHA-256 hashes. The person never changes.
+-- The latest token seen for each single sign-on account. issuer and subject are SHA-256 hashes, and person never changes.
+-- roles lists the roles and callers, as in "reviewer,caller:shop".
 CREATE TABLE sso_accounts (
     issuer    CHAR(64)     NOT NULL,
     subject   CHAR(64)     NOT NULL,
@@ -769,11 +897,20 @@ CREATE TABLE provider_controls (
     topped_up_by     VARCHAR(128)  NULL,
     -- Until when the provider refuses all our calls because we called too often; null if it never did.
     locked_until     DATETIME(6)   NULL,
+    -- When the rate that the provider's 429s have lowered is back at the limit (Slowdown); null if it was never lowered.
+    slowed_until     DATETIME(6)   NULL,
+    -- When the circuit breaker opened (CircuitBreaker); null while it is closed.
+    breaker_opened_at     DATETIME(6) NULL,
+    breaker_failed_probes INT         NOT NULL DEFAULT 0,
+    -- When the next probe is due, or else when the latest was admitted; null if the breaker never opened.
+    breaker_probe_at      DATETIME(6) NULL,
+    -- The refund whose send is the probe, until its result is known.
+    breaker_probe_job_id  BIGINT      NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
     CONSTRAINT ck_provider_controls_rate CHECK (requests_per_second IS NULL OR requests_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request moves permits_used_until on by
+-- The rate limit that all instances share, as a token bucket. At 25 requests a second, each request advances permits_used_until by
 -- 40 ms, and no call is admitted while that time is in the future.
 -- A second row, such as stripe/reads, limits the reads that callers wait for (PaymentReadQuota).
 CREATE TABLE provider_rate_limits (
@@ -829,7 +966,7 @@ CREATE TABLE request_nonces (
 
 CREATE INDEX ix_request_nonces_oldest ON request_nonces (seen_at);
 
--- The sum of the refunds accepted in one day from a caller that has daily limits. utc_day is the midnight at which the day begins.
+-- The sum of the refunds accepted in one day from a caller that has daily limits. utc_day is the midnight at which the day starts.
 CREATE TABLE daily_totals (
     caller         VARCHAR(64) NOT NULL,
     currency       CHAR(3)     NOT NULL,
@@ -839,9 +976,9 @@ CREATE TABLE daily_totals (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 
--- Which database this is --------------------------------------------------------------------------------------------
+-- Database identity and failover ------------------------------------------------------------------------------------
 
--- One row, which tells these tables from all others that use the same Temporal server.
+-- One row, which distinguishes this database from all others that use the same Temporal server.
 CREATE TABLE database_id (
     id CHAR(36) NOT NULL,
     CONSTRAINT pk_database_id PRIMARY KEY (id)
@@ -875,12 +1012,17 @@ CREATE TABLE database_identity (
     doubt_until     DATETIME(6)  NULL,
     -- The epoch in which lost_from was set. lost_from covers the losses of all later adoptions.
     epoch_before_loss BIGINT NOT NULL DEFAULT 0,
+    -- When an instance found the tables on another server. Set only while that is the sole reason for unadopted, so while
+    -- every instance may still find all its commits there.
+    server_changed_at DATETIME(6) NULL,
+    -- How often the tables have moved to another server without a loss. Temporal has the count too, which stops an old primary.
+    moves           BIGINT       NOT NULL DEFAULT 0,
     CONSTRAINT pk_database_identity PRIMARY KEY (id),
     CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
--- Append-only: lost_from and lost_until of database_identity at each adoption. That row keeps only the latest period, but a
--- refund whose every record was lost can be taken for a dashboard refund years later.
+-- lost_from and lost_until of database_identity at each adoption. That row keeps only the latest period, but a refund whose
+-- records were all lost can be mistaken for a dashboard refund years later. Append-only.
 CREATE TABLE lost_periods (
     epoch      BIGINT      NOT NULL,
     lost_from  DATETIME(6) NULL,
@@ -893,6 +1035,8 @@ CREATE TABLE closed_webhook_gaps (
     provider          VARCHAR(32) NOT NULL,
     -- The newest epoch of database_identity whose gap two operators have accepted.
     closed_epoch      BIGINT      NOT NULL DEFAULT 0,
+    -- When they accepted it; null while no gap has been closed.
+    closed_at         DATETIME(6) NULL,
     CONSTRAINT pk_closed_webhook_gaps PRIMARY KEY (provider)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
@@ -905,5 +1049,38 @@ CREATE TABLE heartbeats (
     checked_at DATETIME(6) NULL,
     -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
     gone       BOOLEAN     NOT NULL DEFAULT FALSE,
+    -- The server on which the process last looked for its commits.
+    server     VARCHAR(64) NULL,
+    -- When another process marked this one as gone because it was silent. Null if it is running or has shut down cleanly.
+    written_off_at DATETIME(6) NULL,
     CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- Detects lost commits (Witnesses). Each transaction raises a counter that no other transaction of its process is using.
+-- A lower value than the process remembers proves a loss.
+CREATE TABLE commit_counters (
+    instance CHAR(36) NOT NULL,
+    slot     INT      NOT NULL,
+    commits  BIGINT   NOT NULL,
+    CONSTRAINT pk_commit_counters PRIMARY KEY (instance, slot)
+) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+
+-- One row, which stops all writes during a planned move (Seal). Each transaction reads it under a shared lock before it commits.
+CREATE TABLE database_seal (
+    id            INT         NOT NULL,
+    -- Random. Temporal gets it while the calls in flight end, so before sealed_at is set.
+    token         CHAR(36)    NULL,
+    -- Until then no refund is claimed. A seal that is not completed by then is forgotten.
+    sealing_until DATETIME(6) NULL,
+    -- Both are null unless the database is sealed.
+    sealed_at     DATETIME(6) NULL,
+    sealed_server VARCHAR(64) NULL,
+    -- A digest of each table's highest key at the seal. A dump whose loading broke off has other keys.
+    keys_digest   CHAR(36)    NULL,
+    -- Random, and written when unsealing begins. Temporal gives the token to this value, which a reloaded backup lacks.
+    opener        CHAR(36)    NULL,
+    -- The end of the latest seal; null if there was none.
+    unsealed_at   DATETIME(6) NULL,
+    CONSTRAINT pk_database_seal PRIMARY KEY (id),
+    CONSTRAINT ck_database_seal_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -1,0 +1,66 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.provider.ProviderType;
+import dev.refundfence.provider.mollie.MollieProvider;
+import dev.refundfence.provider.paypal.PayPalProvider;
+import dev.refundfence.provider.stripe.StripeProvider;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A caller repeats a paid request on an empty database, and declares no history. The payment is 100.00 EUR. */
+@Tag("service")
+class NewDatabaseTest {
+
+    private static final Map<String, ProviderType> TYPES =
+            Map.of("stripe", new StripeProvider(), "paypal", new PayPalProvider(), "mollie", new MollieProvider());
+    private static final int MAX_ATTEMPTS = 3;
+
+    @ParameterizedTest
+    @CsvSource({"stripe, 3000", "stripe, 10000", "paypal, 3000", "mollie, 3000"})
+    void forgotten_key_is_not_paid_again(String provider, long amount) throws IOException {
+        try (FakeProvider fake = FakeProvider.start(provider)) {
+            String payment = fake.paymentId(1);
+            fake.capture(payment, 10_000, "EUR");
+            assertThat(refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amount))
+                    .isEqualTo("succeeded");
+            // Mollie declines a second refund of the same amount within an hour, which would hide a second send.
+            fake.advanceClock(Duration.ofDays(2));
+            fake.forgetIdempotencyKeys();
+
+            String state = refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amount);
+
+            assertThat(fake.paidOrPendingAmounts(payment)).containsExactly(amount);
+            assertThat(state).isEqualTo("succeeded");
+        }
+    }
+
+    /** Returns the state that the refund reaches. */
+    private static String refundOnEmptyDatabase(ProviderType type, FakeProvider fake, String payment, long amount) {
+        try (StoreFixture store = StoreFixture.shared()) {
+            var installation = new RealAdapter(store, type, fake, Map.of());
+            installation.register(payment);
+            long job = installation.accept(new ValidRefundRequest(
+                    new RefundKey(StoreFixture.SHOP, new OperationKey("RMA-5")),
+                    payment,
+                    new Money(amount, "EUR"),
+                    ValidRefundRequest.Extras.NONE));
+            String state = "ready";
+            for (int attempt = 0; attempt < MAX_ATTEMPTS && state.equals("ready"); attempt++) {
+                state = installation.turn(job);
+            }
+            return state;
+        }
+    }
+}
