@@ -80,8 +80,7 @@ record LedgerProperties(
         var binder = new StrictBinder(Binder.get(environment));
         binder.bind("ledger", LedgerProperties.class);
         Set<String> variables = Set.of("LEDGER_DB_URL", "LEDGER_DB_USER", "LEDGER_DB_PASSWORD");
-        binder.refuseUnknown(
-                new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
+        binder.refuseUnknown(new KnownSettings("ledger", LedgerProperties.class, Map.of(), Set.of(), variables));
         if (!binder.errors().isEmpty()) {
             throw LedgerStartException.invalidSettings(String.join("; ", binder.errors()));
         }

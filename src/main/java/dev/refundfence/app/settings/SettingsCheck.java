@@ -144,7 +144,6 @@ public final class SettingsCheck {
                 adapterKeys.put(group, keys);
             }
         });
-        return new KnownSettings(
-                PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME);
+        return new KnownSettings(PREFIX, RefundsProperties.class, adapterKeys, ofUnknownType, READ_BY_EXACT_NAME);
     }
 }

@@ -106,7 +106,9 @@ class DatabaseStartupTest {
                         .hasMessageContaining("docs/how-to/change-over.md"));
 
         assertThat(sql.sql("SHOW TABLES").query(String.class).list()).containsExactly("flyway_schema_history");
-        assertThat(sql.sql("SHOW PROCEDURE STATUS WHERE db = DATABASE()").query().listOfRows())
+        assertThat(sql.sql("SHOW PROCEDURE STATUS WHERE db = DATABASE()")
+                        .query()
+                        .listOfRows())
                 .isEmpty();
         assertThat(sql.sql("SELECT * FROM flyway_schema_history").query().listOfRows())
                 .isEqualTo(history);

@@ -1,6 +1,5 @@
 package dev.refundfence.spring;
 
-
 /** The SQL that differs between the databases that can hold the outbox. */
 enum Dialect {
     // The location query must tell database servers apart, and a host name can repeat, such as mysql-0 in two
@@ -39,11 +38,7 @@ enum Dialect {
     /** Selects the milliseconds since 1970, whatever the session's time zone is. */
     final String nowQuery;
 
-    Dialect(
-            String createTableScript,
-            String ignoreDuplicate,
-            String locationQuery,
-            String nowQuery) {
+    Dialect(String createTableScript, String ignoreDuplicate, String locationQuery, String nowQuery) {
         this.createTableScript = createTableScript;
         this.ignoreDuplicateClause = ignoreDuplicate;
         this.locationQuery = locationQuery;

@@ -128,8 +128,7 @@ class WebhookGapTest {
                 "UPDATE refund_jobs SET first_asked_at = created_at - INTERVAL 1 HOUR",
                 "UPDATE payments SET id_corrected_at = UTC_TIMESTAMP(6)"
             })
-    void review_stays_for_a_line_from_before_the_closing_and_a_corrected_payment(
-            String fact) {
+    void review_stays_for_a_line_from_before_the_closing_and_a_corrected_payment(String fact) {
         store.payment();
         failOver("240 HOUR");
         store.acceptGaps();
