@@ -73,6 +73,22 @@ class WaitingRunsTest {
         assertThat(jobs).allMatch(this::wasWoken);
     }
 
+    @Test
+    @Tag("slow")
+    void run_that_has_not_waited_is_not_woken() {
+        jobs.forEach(job -> scene.change(job, "updated_at = '2020-01-01', next_run_at = '2020-01-01'"));
+        jobs.forEach(job -> startRun(
+                id(job),
+                SearchAttributes.newBuilder()
+                        .set(RefundSearchAttributes.STATE, "unaccepted")
+                        .set(RefundSearchAttributes.WAITS_FOR, "held_approval")));
+        Waits.await().until(() -> jobs.stream().map(this::id).allMatch(this::isListed));
+
+        refreshAllPages();
+
+        assertThat(jobs).noneMatch(this::wasWoken);
+    }
+
     // Other tests may have left runs, each of which takes a page. Some more pages do no harm.
     private void refreshAllPages() {
         long pages =
