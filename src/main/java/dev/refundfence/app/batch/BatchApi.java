@@ -5,6 +5,7 @@ import dev.refundfence.app.batch.BatchResponse.BatchPreview;
 import dev.refundfence.app.batch.BatchResponse.BatchProgress;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.BatchResponse.LineResponse;
+import dev.refundfence.core.Caller;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -26,7 +27,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
 /**
- * The endpoints for batches (uploaded files of refunds) that the API for callers (client services) and the operator API share. A caller
+ * Carries out the requests of callers (client services) about batches (uploaded files of refunds). A caller
  * finds only its own batches. Ids arrive unvalidated, and every refusal is a {@link ProblemException}. Thread-safe.
  */
 @Component
@@ -43,67 +44,62 @@ public final class BatchApi {
 
     /** Stores the file as a new batch (201), or responds with the caller's earlier batch from the same file and mapping (200). */
     public ResponseEntity<BatchResponse> upload(
-            Actor actor, String caller, @Nullable String name, InputStream bytes, ExportMapping mapping)
-            throws IOException {
+            Caller caller, @Nullable String name, InputStream bytes, ExportMapping mapping) throws IOException {
         try {
-            BatchUploads.Uploaded uploaded =
-                    files.upload(caller, actor.operator(), name == null ? "" : name, bytes, mapping);
-            BatchResponse batch = toResponse(actor, uploaded.batch());
-            String list = actor.operator() == null ? "/v1/batches/" : "/operator/v1/batches/";
-            return uploaded.isNew() ? Created.at(list + batch.id()).body(batch) : ResponseEntity.ok(batch);
+            BatchUploads.Uploaded uploaded = files.upload(caller.value(), name == null ? "" : name, bytes, mapping);
+            BatchResponse batch = toResponse(uploaded.batch());
+            return uploaded.isNew() ? Created.at("/v1/batches/" + batch.id()).body(batch) : ResponseEntity.ok(batch);
         } catch (RefusedFileException refused) {
             throw new ProblemException(refused.code(), "nothing was stored; " + refused.getMessage());
         }
     }
 
-    public BatchResponse show(Actor actor, String id) {
-        return toResponse(actor, findVisibleOrThrow(actor, id));
+    public BatchResponse show(Caller caller, String id) {
+        return toResponse(findVisibleOrThrow(caller, id));
     }
 
-    public BatchPage list(Actor actor, BatchPageQuery query) {
+    public BatchPage list(Caller caller, BatchPageQuery query) {
         int size = query.size();
         String cursor = query.cursor();
-        List<Batch> page = batches.list(actor.caller(), cursor == null ? null : Long.valueOf(cursor), size);
+        List<Batch> page = batches.list(caller, cursor == null ? null : Long.valueOf(cursor), size);
         return new BatchPage(
-                page.stream()
-                        .map(batch -> BatchResponse.of(batch, actor.operator() != null, null, null))
-                        .toList(),
+                page.stream().map(batch -> BatchResponse.of(batch, null, null)).toList(),
                 page.size() < size ? null : "" + page.getLast().id());
     }
 
-    public LinePage lines(Actor actor, String id, @Nullable LineVerdict verdict, BatchPageQuery query) {
+    public LinePage lines(Caller caller, String id, @Nullable LineVerdict verdict, BatchPageQuery query) {
         int size = query.size();
         String cursor = query.cursor();
         List<LineResult> page = reports.lines(
-                findVisibleOrThrow(actor, id).id(), verdict, cursor == null ? 0 : Integer.parseInt(cursor), size);
+                findVisibleOrThrow(caller, id).id(), verdict, cursor == null ? 0 : Integer.parseInt(cursor), size);
         return new LinePage(
                 page.stream().map(LineResponse::of).toList(),
                 page.size() < size ? null : "" + page.getLast().line());
     }
 
-    public BatchResponse start(Actor actor, String id, String digest, @Nullable Boolean payRepeats) {
-        return toResponse(actor, batches.start(parseId(id), actor, digest, Boolean.TRUE.equals(payRepeats)));
+    public BatchResponse start(Caller caller, String id, String digest, @Nullable Boolean payRepeats) {
+        return toResponse(batches.start(parseId(id), Actor.caller(caller), digest, Boolean.TRUE.equals(payRepeats)));
     }
 
-    public BatchResponse checkAgain(Actor actor, String id) {
-        return toResponse(actor, batches.checkAgain(parseId(id), actor));
+    public BatchResponse checkAgain(Caller caller, String id) {
+        return toResponse(batches.checkAgain(parseId(id), Actor.caller(caller)));
     }
 
-    public BatchResponse pause(Actor actor, String id, @Nullable String reason) {
-        return toResponse(actor, batches.pause(parseId(id), actor, reason));
+    public BatchResponse pause(Caller caller, String id) {
+        return toResponse(batches.pause(parseId(id), Actor.caller(caller)));
     }
 
-    public BatchResponse resume(Actor actor, String id) {
-        return toResponse(actor, batches.resume(parseId(id), actor));
+    public BatchResponse resume(Caller caller, String id) {
+        return toResponse(batches.resume(parseId(id), Actor.caller(caller)));
     }
 
-    public BatchResponse cancel(Actor actor, String id, @Nullable String reason) {
-        return toResponse(actor, batches.cancel(parseId(id), actor, reason));
+    public BatchResponse cancel(Caller caller, String id) {
+        return toResponse(batches.cancel(parseId(id), Actor.caller(caller), null));
     }
 
     /** Streams the lines with their outcomes as CSV. A failure midway cuts the connection, so a partial file never looks complete. */
-    public void sendResultFile(Actor actor, String id, HttpServletResponse response) throws IOException {
-        Batch batch = findVisibleOrThrow(actor, id);
+    public void sendResultFile(Caller caller, String id, HttpServletResponse response) throws IOException {
+        Batch batch = findVisibleOrThrow(caller, id);
         if (!BatchFileService.areAllLinesChecked(batch)) {
             throw new ProblemException(
                     BatchProblem.WRONG_STATE, "the batch has no result, because its lines are not all checked");
@@ -111,27 +107,26 @@ public final class BatchApi {
         CsvDownload.send(response, "batch-" + batch.id() + ".result.csv", bytes -> files.writeResultFile(batch, bytes));
     }
 
-    private Batch findVisibleOrThrow(Actor actor, String id) {
+    private Batch findVisibleOrThrow(Caller caller, String id) {
         return batches.find(parseId(id))
-                .filter(batch -> actor.operator() != null || batch.caller().equals(actor.caller()))
+                .filter(batch -> batch.caller().equals(caller))
                 .orElseThrow(() -> notFound(id));
     }
 
-    private BatchResponse toResponse(Actor actor, Batches.Answer answer) {
+    private BatchResponse toResponse(Batches.Answer answer) {
         return switch (answer) {
-            case Batches.Answer.Done done -> toResponse(actor, done.batch());
+            case Batches.Answer.Done done -> toResponse(done.batch());
             case Batches.Answer.Refused refused ->
                 throw new ProblemException(problemCode(refused.reason()), refused.message());
         };
     }
 
-    private BatchResponse toResponse(Actor actor, Batch found) {
+    private BatchResponse toResponse(Batch found) {
         // Read the batch and its line counts together, so an ended batch is never shown with waiting lines.
         BatchReports.Progress progress = reports.progress(found.id());
         Batch batch = progress.batch();
         return BatchResponse.of(
                 batch,
-                actor.operator() != null,
                 batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
                 BatchProgress.of(
                         progress,
@@ -141,8 +136,7 @@ public final class BatchApi {
     private static ProblemCode problemCode(Batches.RefusalReason reason) {
         return switch (reason) {
             case NOT_FOUND -> RequestProblem.NOT_FOUND;
-            case NOT_ALLOWED, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
-            case OWN_BATCH -> BatchProblem.OWN_BATCH;
+            case NOT_ALLOWED, OWN_BATCH, AUTHOR_REMOVED -> BatchProblem.NOT_ALLOWED;
             case APPROVAL_REQUIRED -> BatchProblem.APPROVAL_REQUIRED;
             case DIGEST_DIFFERS -> BatchProblem.DIGEST_DIFFERS;
             case WRONG_STATE -> BatchProblem.WRONG_STATE;

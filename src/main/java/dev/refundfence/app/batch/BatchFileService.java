@@ -73,23 +73,25 @@ public final class BatchFileService {
      * Stores the file's lines as a batch, whose lines are then checked in the background. The whole file is parsed first, so that nothing
      * of a damaged file is stored. Idempotent for the same file and mapping.
      *
-     * @param operator the uploader, whose role {@code reviewer} is already checked; null if the caller itself uploads
      * @param bytes CSV, or an Excel workbook
      * @throws RefusedFileException if the file is damaged, cut off or has too many lines, or the mapping does not fit it
      * @throws ProblemException if the caller is unknown, the uploader or four others are already uploading, or the
      *     bytes break off or exceed {@link #MAX_BYTES}
      * @throws IOException if the temporary copy cannot be written or read
      */
-    public BatchUploads.Uploaded upload(
-            String caller, @Nullable String operator, String name, InputStream bytes, ExportMapping mapping)
+    public BatchUploads.Uploaded upload(String caller, String name, InputStream bytes, ExportMapping mapping)
             throws IOException {
-        return withTable(caller, operator, table -> {
+        return withTable(caller, null, table -> {
             table.receive(bytes);
-            return store(caller, operator, name, table, mapping);
+            return store(caller, null, name, table, mapping);
         });
     }
 
-    /** Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain WaitingFiles waiting file}, unless it is damaged. */
+    /**
+     * Like {@link #upload} for a file in our own format. An export is kept as a {@linkplain WaitingFiles waiting file}, unless it is damaged.
+     *
+     * @param operator the uploader, whose role {@code reviewer} is already checked
+     */
     public Received uploadOrKeep(String caller, String operator, String name, InputStream bytes) throws IOException {
         return withTable(caller, operator, table -> {
             table.receive(bytes);

@@ -26,13 +26,11 @@ public enum BatchProblem implements ProblemCode {
     FILE_CUT_OFF(422, "File cut off"),
     /** The file has more than 1,000,000 lines. Split it. */
     TOO_MANY_LINES(422, "Too many lines"),
-    /** An operator's upload names a caller that is not configured. Fix {@code caller}. */
+    /** An upload at the desk names a caller that is not configured. Choose another caller. */
     CALLER_UNKNOWN(422, "Caller unknown"),
-    /** You may not give this command to this batch, for example because it needs an operator with another role. See {@code detail}. */
+    /** You may not give this command to this batch, for example because only an operator can end its pause. See {@code detail}. */
     NOT_ALLOWED(403, "Not allowed"),
-    /** You have uploaded this batch yourself. Another operator must approve it. */
-    OWN_BATCH(403, "Own batch"),
-    /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver}. */
+    /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver} to approve it at the desk. */
     APPROVAL_REQUIRED(403, "Approval required"),
     /** The {@code digest} in the start request is not that of this batch's preview. Read the preview again, and send its {@code digest}. */
     DIGEST_DIFFERS(409, "Digest differs"),

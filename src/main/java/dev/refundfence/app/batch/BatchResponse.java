@@ -4,7 +4,6 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.LineResult;
-import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -22,14 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param state One of checking, checked, running, paused, finished and cancelled.
  * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance},
  *     {@code daily_limit} or {@code failover}.
- * @param note A text that explains the pause or cancellation. A caller does not see what an operator wrote.
+ * @param note A text that explains why the batch has paused itself, or why its check waits.
  * @param lines How many lines the file has, without its header.
  * @param checkedLines How many lines have been validated so far.
  * @param needsApproval Whether an approver must start the batch. The value is final once all lines are checked.
  * @param digest A hash of the file and its sums, which the request to start the batch must quote. It is present once
  *     the batch is checked.
- * @param uploadedBy The operator who uploaded it. Only operators see this.
- * @param approvedBy The operator who approved it. Only operators see this.
  * @param createdAt When it was uploaded.
  * @param startedAt When it was started.
  * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have
@@ -49,8 +46,6 @@ public record BatchResponse(
         int checkedLines,
         boolean needsApproval,
         @Nullable String digest,
-        @Nullable String uploadedBy,
-        @Nullable String approvedBy,
         Instant createdAt,
         @Nullable Instant startedAt,
         @Nullable Instant endedAt,
@@ -201,9 +196,8 @@ public record BatchResponse(
         }
     }
 
-    static BatchResponse of(
-            Batch batch, boolean forOperator, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
-        boolean mayQuoteOperator = batch.pause() == BatchPauseReason.OPERATOR || batch.state() == BatchState.CANCELLED;
+    static BatchResponse of(Batch batch, @Nullable BatchPreview preview, @Nullable BatchProgress progress) {
+        boolean mayQuoteOperator = batch.state() == BatchState.CANCELLED;
         return new BatchResponse(
                 batch.id(),
                 batch.caller().value(),
@@ -211,13 +205,11 @@ public record BatchResponse(
                 batch.sourceId(),
                 batch.state().word(),
                 batch.pause() == null ? null : batch.pause().word(),
-                forOperator || !mayQuoteOperator ? batch.note() : null,
+                mayQuoteOperator ? null : batch.note(),
                 batch.lines(),
                 batch.checkedLines(),
                 batch.needsApproval(),
                 batch.digest(),
-                forOperator ? batch.uploadedBy() : null,
-                forOperator ? batch.approvedBy() : null,
                 batch.createdAt(),
                 batch.startedAt(),
                 batch.endedAt(),

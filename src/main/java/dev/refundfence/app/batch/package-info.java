@@ -1,4 +1,4 @@
-/** Parses uploaded files of refunds (batches), writes their outcomes as CSV, and holds the batch endpoints that both APIs share. */
+/** Parses uploaded files of refunds (batches), writes their outcomes as CSV, and carries out callers' requests about them. */
 @NullMarked
 package dev.refundfence.app.batch;
 

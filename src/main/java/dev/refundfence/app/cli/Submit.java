@@ -18,7 +18,6 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -57,7 +56,6 @@ final class Submit implements Callable<Integer> {
     private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(2);
     private static final Duration MAX_TOLERATED_OUTAGE = Duration.ofMinutes(5);
     private static final int MAX_PREVIEW_LINES = 20;
-    private static final Set<String> PROBLEM_CODES_NEEDING_OTHER_APPROVER = Set.of("own_batch", "role_missing");
 
     @Spec
     private CommandSpec spec;
@@ -82,12 +80,6 @@ final class Submit implements Callable<Integer> {
     private boolean checkAgain;
 
     @Option(
-            names = "--caller",
-            description =
-                    "Log in as an operator, and upload for this caller. A second operator approves with the same command.")
-    private @Nullable String caller;
-
-    @Option(
             names = "--map",
             paramLabel = "NAME=VALUE",
             description = "How to read an export, such as --map provider=stripe --map provider_payment_id_column=id"
@@ -106,7 +98,7 @@ final class Submit implements Callable<Integer> {
             throw new IllegalArgumentException("give either --pay-repeats or --skip-repeats");
         }
         InputFile input = InputFile.of(file);
-        ApiClient api = caller == null ? ApiClient.forCaller() : ApiClient.forOperator();
+        ApiClient api = ApiClient.forCaller();
         Reply uploaded = upload(api, input);
         JsonNode batch = api.requireSuccess(uploaded);
         boolean isNew = uploaded.status() == 201;
@@ -115,7 +107,6 @@ final class Submit implements Callable<Integer> {
         if (checkAgain && needsCheckAgain(batch)) {
             String path = "/batches/" + batch.path("id") + "/check-again";
             batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
-            isNew = true;
         } else if (!isNew && !checkAgain && countWithOutcome(batch, "refused") > 0) {
             print("its refusals are those of that upload; if their cause is mended, add --check-again");
         }
@@ -125,9 +116,9 @@ final class Submit implements Callable<Integer> {
 
         if (hasState(batch, "checked")) {
             printPreview(api, batch);
-            boolean mayStart = caller == null ? !batch.path("needs_approval").asBoolean() : !isNew;
+            boolean mayStart = !batch.path("needs_approval").asBoolean();
             if (mayStart && confirmByOptionOrPrompt(batch)) {
-                batch = startUnlessApproverNeeded(api, batch);
+                batch = start(api, batch);
             } else if (!mayStart && batch.at("/preview/totals").isEmpty()) {
                 print("the batch has nothing to pay, and so nothing to approve");
                 return reportUnpaidLines(batch, saveResult(api, batch));
@@ -158,7 +149,7 @@ final class Submit implements Callable<Integer> {
     }
 
     /**
-     * False for what an earlier run with {@code --check-again} has made, so that an approver's run does not replace the waiting preview. The
+     * False for what an earlier run with {@code --check-again} has made, so that a repeated run does not replace the waiting preview. The
      * file of an ended batch gives a new preview, which refuses the keys that have ended unpaid. Only checking that again gives successor keys.
      */
     private static boolean needsCheckAgain(JsonNode batch) {
@@ -173,7 +164,7 @@ final class Submit implements Callable<Integer> {
         // Checks the login with a small request first. The HTTP client would miss a refusal that arrives while it is
         // still sending a large body.
         api.get("/batches?limit=1");
-        String path = "/batches?name=" + encode(input.name()) + (caller == null ? "" : "&caller=" + encode(caller))
+        String path = "/batches?name=" + encode(input.name())
                 + mapping.entrySet().stream()
                         .map(option -> "&" + encode(option.getKey()) + "=" + encode(option.getValue()))
                         .collect(Collectors.joining());
@@ -313,21 +304,15 @@ final class Submit implements Callable<Integer> {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
-    private JsonNode startUnlessApproverNeeded(ApiClient api, JsonNode batch) {
+    private JsonNode start(ApiClient api, JsonNode batch) {
         Map<String, Object> body =
                 Map.of("digest", batch.path("digest").asString(), "pay_repeats", payLikelyDuplicates);
         Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
-        if (PROBLEM_CODES_NEEDING_OTHER_APPROVER.contains(reply.code())) {
-            print(approvalNeededText(batch));
-            return batch;
-        }
         return api.requireSuccess(reply);
     }
 
     private static String approvalNeededText(JsonNode batch) {
-        return "nothing was paid yet; an approver who has not uploaded it must approve batch " + batch.path("id")
-                + ", at the desk or with this command and --caller "
-                + batch.path("caller").asString();
+        return "nothing was paid yet; an approver must approve batch " + batch.path("id") + " at the desk";
     }
 
     private int reportAndSaveResult(ApiClient api, JsonNode batch) throws IOException {

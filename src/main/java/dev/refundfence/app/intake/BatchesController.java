@@ -7,7 +7,6 @@ import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.ExportMapping;
 import dev.refundfence.core.Caller;
-import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.CsvBody;
 import dev.refundfence.http.RequestReader;
@@ -76,21 +75,21 @@ class BatchesController {
             @ParameterObject ExportMapping mapping,
             @RequestAttribute(CsvBody.ATTRIBUTE) CsvBody file)
             throws IOException {
-        return api.upload(actor(caller), caller.getName(), name, file.open(), mapping);
+        return api.upload(toCaller(caller), name, file.open(), mapping);
     }
 
     /** Lists batches, the newest first. */
     @GetMapping
     @Operation(operationId = "listBatches", summary = "List batches, newest first")
     BatchPage list(Principal caller, @Valid @ParameterObject BatchPageQuery page) {
-        return api.list(actor(caller), page);
+        return api.list(toCaller(caller), page);
     }
 
     /** Shows a batch with its preview and its progress. */
     @GetMapping("/{id}")
     @Operation(operationId = "getBatch", summary = "Get a batch with its preview and progress")
     BatchResponse show(Principal caller, @PathVariable String id) {
-        return api.show(actor(caller), id);
+        return api.show(toCaller(caller), id);
     }
 
     /**
@@ -105,14 +104,14 @@ class BatchesController {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable LineVerdict verdict,
             @Valid @ParameterObject BatchPageQuery page) {
-        return api.lines(actor(caller), id, verdict, page);
+        return api.lines(toCaller(caller), id, verdict, page);
     }
 
-    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an operator with the role approver can start it. */
+    /** Starts to pay a checked batch. If it has {@code needs_approval}, only an operator with the role approver can start it, at the desk. */
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
     BatchResponse start(Principal caller, @PathVariable String id, @RequestBody StartBody body) {
-        return api.start(actor(caller), id, body.digest(), body.payRepeats());
+        return api.start(toCaller(caller), id, body.digest(), body.payRepeats());
     }
 
     /**
@@ -122,28 +121,28 @@ class BatchesController {
     @PostMapping("/{id}/check-again")
     @Operation(operationId = "checkBatchAgain", summary = "Check a batch's unpaid lines again, as a new batch")
     BatchResponse checkAgain(Principal caller, @PathVariable String id) {
-        return api.checkAgain(actor(caller), id);
+        return api.checkAgain(toCaller(caller), id);
     }
 
     /** Pauses the batch: no further refund of it is sent to a provider until it is resumed. */
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
     BatchResponse pause(Principal caller, @PathVariable String id) {
-        return api.pause(actor(caller), id, null);
+        return api.pause(toCaller(caller), id);
     }
 
     /** Resumes a paused batch. If an operator or a database failover has paused it, only an operator can resume it. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
     BatchResponse resume(Principal caller, @PathVariable String id) {
-        return api.resume(actor(caller), id);
+        return api.resume(toCaller(caller), id);
     }
 
     /** Cancels every line that is not yet sent to its provider. {@code progress.may_still_be_paid} counts those that were sent, and have no outcome yet. */
     @PostMapping("/{id}/cancel")
     @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
     BatchResponse cancel(Principal caller, @PathVariable String id) {
-        return api.cancel(actor(caller), id, null);
+        return api.cancel(toCaller(caller), id);
     }
 
     /** Downloads the uploaded file with the present outcome on each line, at any time after the check. */
@@ -154,10 +153,10 @@ class BatchesController {
             description = "OK",
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
     void downloadResult(Principal caller, @PathVariable String id, HttpServletResponse response) throws IOException {
-        api.sendResultFile(actor(caller), id, response);
+        api.sendResultFile(toCaller(caller), id, response);
     }
 
-    private static Actor actor(Principal caller) {
-        return Actor.caller(new Caller(caller.getName()));
+    private static Caller toCaller(Principal caller) {
+        return new Caller(caller.getName());
     }
 }

@@ -49,8 +49,8 @@ public final class RequestSecurityChecks {
 
     /** Stops CSRF from browsers that send no origin: HTML forms cannot send JSON or CSV, and a cross-site script would need a preflight. */
     public static @Nullable ProblemDetail checkContentType(HttpServletRequest request) {
-        boolean isFile = request.getServletPath().matches("/operator/v1/(settlements/[^/]+|batches)")
-                && (RequestReader.isCsv(request.getContentType()) || RequestReader.isExcel(request.getContentType()));
+        boolean isFile = request.getServletPath().matches("/operator/v1/settlements/[^/]+")
+                && RequestReader.isCsv(request.getContentType());
         return request.getMethod().equals("GET") || isFile || RequestReader.isJson(request.getContentType())
                 ? null
                 : RequestProblem.MEDIA_TYPE_UNSUPPORTED.toProblem(

@@ -1,28 +1,27 @@
 package dev.refundfence.app.batch;
 
-import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
-import dev.refundfence.client.Batch;
-import dev.refundfence.client.BatchClient;
-import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.Waits;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import tools.jackson.databind.JsonNode;
 
 /** The packaged application with fake providers that send webhooks, and a caller who uploads batches of tickets at 45.00 EUR. */
 final class BatchScene implements AutoCloseable {
@@ -33,16 +32,14 @@ final class BatchScene implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     final Stack stack;
-    final BatchClient batches;
     final JdbcClient database;
 
-    private final Path folder;
+    private final IntakeClient shop;
     private final Map<String, FakeProvider> fakes;
     private final SingleConnectionDataSource connection;
 
     /** {@code settings} replace those of {@link FakeProvider#environment}. */
     BatchScene(Path folder, Map<String, FakeProvider> fakes, Map<String, String> settings) {
-        this.folder = folder;
         this.fakes = fakes;
         StackPlan plan = StackPlan.temporary(folder).withoutLedger();
         for (var fake : fakes.entrySet()) {
@@ -50,11 +47,8 @@ final class BatchScene implements AutoCloseable {
         }
         stack = Stack.start(Progress.printingTo(System.out), plan.with(settings), DatabaseStartup::migrate);
         fakes.forEach((name, fake) -> fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name)));
-        batches = new HttpRefundClient(
-                        URI.create(stack.applicationUrl()),
-                        stack.caller().caller(),
-                        stack.caller().secret())
-                .batches();
+        shop = new IntakeClient(
+                stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
         var schema = stack.applicationSchema();
         connection = new SingleConnectionDataSource(schema.url(), schema.user(), schema.password(), true);
         database = JdbcClient.create(connection);
@@ -69,31 +63,40 @@ final class BatchScene implements AutoCloseable {
         return ids;
     }
 
-    /** Uploads a line for each payment, whose key depends only on that payment. Returns the batch once it is checked. */
-    Batch uploadAndAwaitPreview(String provider, List<String> payments, long amountMinor) throws IOException {
-        Path file = Files.writeString(
-                Files.createTempFile(folder, "refunds", ".csv"),
-                payments.stream()
-                        .map(id -> "ticket-" + id + "," + provider + "," + id + "," + CAPTURED_MINOR + "," + amountMinor
-                                + ",EUR\n")
-                        .collect(Collectors.joining(
-                                "",
-                                "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n",
-                                "")));
-        long id = require(batches.upload(file, Duration.ofMinutes(5))).id();
+    /** Uploads a line for each payment, whose key depends only on that payment. Returns the batch's id once it is checked. */
+    long uploadAndAwaitPreview(String provider, List<String> payments, long amountMinor) {
+        String file = payments.stream()
+                .map(id -> "ticket-" + id + "," + provider + "," + id + "," + CAPTURED_MINOR + "," + amountMinor
+                        + ",EUR\n")
+                .collect(Collectors.joining(
+                        "", "operation_key,provider,provider_payment_id,captured_minor,amount_minor,currency\n", ""));
+        return uploadAndAwaitPreview("/v1/batches", file);
+    }
+
+    /** {@code path} has the query that says how to read an export. Returns the batch's id once it is checked. */
+    long uploadAndAwaitPreview(String path, String file) {
+        long id = requireSuccess(() ->
+                        IntakeClient.send(shop.signed("POST", path, null, file).setHeader("Content-Type", "text/csv")))
+                .path("id")
+                .asLong();
         awaitZero(
                 "lines are unchecked",
                 () -> number("SELECT line_count - checked_lines + (state = 'checking') FROM batches WHERE id = " + id));
-        return status(id);
+        return id;
     }
 
-    void start(Batch preview) {
-        require(batches.start(preview.id(), preview.digest()));
+    void start(long id) {
+        String body = "{\"digest\":\"" + status(id).path("digest").asString() + "\"}";
+        requireSuccess(() -> shop.post("/v1/batches/" + id + "/start", null, body));
+    }
+
+    void resume(long id) {
+        requireSuccess(() -> shop.post("/v1/batches/" + id + "/resume", null, ""));
     }
 
     /** Cancels the batch, and returns when its last refund has ended. */
     void cancel(long id) {
-        require(batches.cancel(id));
+        requireSuccess(() -> shop.post("/v1/batches/" + id + "/cancel", null, ""));
         awaitEnd(id);
     }
 
@@ -107,8 +110,8 @@ final class BatchScene implements AutoCloseable {
         awaitZero("batch is open", () -> number("SELECT ended_at IS NULL FROM batches WHERE id = " + id));
     }
 
-    Batch status(long id) {
-        return require(batches.status(id));
+    JsonNode status(long id) {
+        return requireSuccess(() -> shop.get("/v1/batches/" + id));
     }
 
     long countRefunds(long batchId, String condition) {
@@ -130,8 +133,10 @@ final class BatchScene implements AutoCloseable {
         Waits.awaitZero(what, POLL_INTERVAL, count);
     }
 
-    static Batch require(BatchClient.Result answer) {
-        return answer instanceof BatchClient.Done(Batch batch) ? batch : fail("the batch was refused: " + answer);
+    private static JsonNode requireSuccess(Supplier<Response> request) {
+        Response response = IntakeClient.despiteOverload(request);
+        assertThat(response.status()).as("%s", response.body()).isBetween(200, 201);
+        return response.body();
     }
 
     @Override

@@ -3,13 +3,11 @@ package dev.refundfence.app.batch;
 import static dev.refundfence.app.batch.BatchScene.TICKET_MINOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.client.Batch;
 import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.fake.FakeMollie;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.fake.Request;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -67,7 +65,7 @@ class GatewayOutageIT {
             List<Run> runs = List.of(mollie, stripe);
             for (Run run : runs) {
                 scene.start(run.batch);
-                scene.awaitPaid(run.batch.id(), PAID_BEFORE);
+                scene.awaitPaid(run.batch, PAID_BEFORE);
                 run.gateway = Gateway.FAILS_SENDS;
             }
 
@@ -89,7 +87,7 @@ class GatewayOutageIT {
 
             assertThat(mollie.failedSends.get()).isBetween(1, MOST_IN_FLIGHT + mollie.failedProbes);
             assertThat(mollie.countEverInReview()).isLessThanOrEqualTo(mollie.failedSends.get());
-            long inReview = scene.countRefunds(mollie.batch.id(), "state = 'manual_review'");
+            long inReview = scene.countRefunds(mollie.batch, "state = 'manual_review'");
             assertThat(mollie.atProvider())
                     .isEqualTo(Map.of(List.of(TICKET_MINOR), mollie.payments.size() - inReview, List.of(), inReview));
             assertThat(scene.number("SELECT COUNT(*) FROM cases")).isZero();
@@ -98,8 +96,7 @@ class GatewayOutageIT {
 
     /** A send whose refund Mollie does not show goes to review an hour later, when it can no longer arrive. */
     private void letAnHourPassForUnansweredSends(Run run) {
-        for (long id :
-                refundIds("batch_id = " + run.batch.id() + " AND first_sent_at IS NOT NULL AND closed_at IS NULL")) {
+        for (long id : refundIds("batch_id = " + run.batch + " AND first_sent_at IS NOT NULL AND closed_at IS NULL")) {
             update("refund_attempts SET called_at = called_at - INTERVAL 1 HOUR WHERE kind = 'send' AND job_id = "
                     + id);
             update("refund_jobs SET first_sent_at = first_sent_at - INTERVAL 1 HOUR WHERE id = " + id);
@@ -130,7 +127,7 @@ class GatewayOutageIT {
     private final class Run {
         final String provider;
         final List<String> payments;
-        final Batch batch;
+        final long batch;
         final AtomicInteger failedSends = new AtomicInteger();
         final AtomicInteger failedReads = new AtomicInteger();
         volatile Gateway gateway = Gateway.UP;
@@ -138,7 +135,7 @@ class GatewayOutageIT {
         long neverSent;
         int pauses;
 
-        Run(String provider, FakeProvider fake, int lines) throws IOException {
+        Run(String provider, FakeProvider fake, int lines) {
             this.provider = provider;
             payments = scene.capture(provider, lines);
             batch = scene.uploadAndAwaitPreview(provider, payments, TICKET_MINOR);
@@ -169,22 +166,22 @@ class GatewayOutageIT {
         void endOutage() {
             failedProbes = (int) scene.number("SELECT COALESCE(MAX(breaker_failed_probes), 0) FROM provider_controls"
                     + " WHERE provider = '" + provider + "'");
-            neverSent = payments.size() - scene.countRefunds(batch.id(), "first_sent_at IS NOT NULL");
+            neverSent = payments.size() - scene.countRefunds(batch, "first_sent_at IS NOT NULL");
             gateway = Gateway.UP;
         }
 
         /** Also resumes the batch if it has paused itself, and counts that. */
         long countUndecided() {
-            if (scene.status(batch.id()).pauseReason() != null) {
+            if (scene.status(batch).hasNonNull("pause")) {
                 pauses++;
-                BatchScene.require(scene.batches.resume(batch.id()));
+                scene.resume(batch);
             }
-            return payments.size() - scene.countRefunds(batch.id(), "state IN ('succeeded', 'manual_review')");
+            return payments.size() - scene.countRefunds(batch, "state IN ('succeeded', 'manual_review')");
         }
 
         long countEverInReview() {
             return scene.countRefunds(
-                    batch.id(), "id IN (SELECT job_id FROM refund_transitions WHERE to_state = 'manual_review')");
+                    batch, "id IN (SELECT job_id FROM refund_transitions WHERE to_state = 'manual_review')");
         }
 
         Map<List<Long>, Long> atProvider() {

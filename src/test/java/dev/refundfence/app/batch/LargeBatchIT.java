@@ -3,7 +3,6 @@ package dev.refundfence.app.batch;
 import static dev.refundfence.app.batch.BatchScene.TICKET_MINOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.client.Batch;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import java.nio.file.Path;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A file of 100,000 tickets says 4.50 for 45.00, and is cancelled after 300 refunds. The corrected file has the same keys in reverse order.
@@ -61,25 +61,25 @@ class LargeBatchIT {
             fake.violate(ContractViolation.IGNORES_KEYS);
             List<String> payments = measure("capturing the payments", () -> scene.capture(PROVIDER, LINES));
 
-            Batch wrong = measure(
+            long wrong = measure(
                     "checking the wrong file", () -> scene.uploadAndAwaitPreview(PROVIDER, payments, WRONG_MINOR));
             assertThat(payableLines(wrong)).isEqualTo(LINES);
             measure("paying " + WRONG_TO_PAY + " of its lines", () -> startAndPay(wrong, WRONG_TO_PAY));
-            Batch cancelled = measure("its cancel, until the batch has ended", () -> cancel(wrong));
-            long paidWrongly = cancelled.linesByOutcome().get("paid");
-            long usedKeys = scene.countRefunds(wrong.id(), "TRUE");
+            JsonNode cancelled = measure("its cancel, until the batch has ended", () -> cancel(wrong));
+            long paidWrongly = cancelled.at("/progress/outcomes/paid").asLong();
+            long usedKeys = scene.countRefunds(wrong, "TRUE");
             System.out.printf(
                     "%d lines were paid, and %d more keys are used up%n", paidWrongly, usedKeys - paidWrongly);
             // A line whose call had begun, but had not left, fails instead of being cancelled.
-            long stopped = scene.countRefunds(wrong.id(), "failure_code = 'batch_cancelled'");
-            assertThat(cancelled.linesByOutcome()).containsEntry("cancelled", LINES - paidWrongly - stopped);
+            long stopped = scene.countRefunds(wrong, "failure_code = 'batch_cancelled'");
+            assertThat(cancelled.at("/progress/outcomes/cancelled").asLong()).isEqualTo(LINES - paidWrongly - stopped);
             // Only the few seconds of lines that are queued.
             assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(Math.max(20, 5 * LIMIT));
 
-            Batch corrected = measure(
+            long corrected = measure(
                     "checking the corrected file",
                     () -> scene.uploadAndAwaitPreview(PROVIDER, payments.reversed(), TICKET_MINOR));
-            System.out.println("its preview: " + corrected.linesByVerdict() + ", " + corrected.totals());
+            System.out.println("its preview: " + scene.status(corrected).path("preview"));
             long payable = payableLines(corrected);
             assertThat(payable).isBetween(LINES - usedKeys, LINES - paidWrongly);
             long toPay = Math.min(CORRECTED_TO_PAY, payable);
@@ -87,8 +87,8 @@ class LargeBatchIT {
             if (toPay < payable) {
                 measure("its cancel, until the batch has ended", () -> cancel(corrected));
             }
-            scene.awaitEnd(corrected.id());
-            long paid = scene.status(corrected.id()).linesByOutcome().get("paid");
+            scene.awaitEnd(corrected);
+            long paid = scene.status(corrected).at("/progress/outcomes/paid").asLong();
             // Whatever the application still had under way has reached the provider after this.
             scene.stack.application().stop();
 
@@ -102,19 +102,19 @@ class LargeBatchIT {
         }
     }
 
-    private static long payableLines(Batch preview) {
-        return preview.linesByVerdict().getOrDefault("ready", 0L);
+    private long payableLines(long batch) {
+        return scene.status(batch).at("/preview/verdicts/ready").asLong();
     }
 
-    private Batch startAndPay(Batch preview, long lines) {
-        scene.start(preview);
-        scene.awaitPaid(preview.id(), lines);
-        return preview;
+    private long startAndPay(long batch, long lines) {
+        scene.start(batch);
+        scene.awaitPaid(batch, lines);
+        return batch;
     }
 
-    private Batch cancel(Batch running) {
-        scene.cancel(running.id());
-        return scene.status(running.id());
+    private JsonNode cancel(long batch) {
+        scene.cancel(batch);
+        return scene.status(batch);
     }
 
     /** Prints how long the step takes, and the application's largest live heap during it and at its end. */

@@ -3,15 +3,11 @@ package dev.refundfence.app.batch;
 import static dev.refundfence.app.batch.BatchScene.TICKET_MINOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.client.Export;
-import dev.refundfence.core.Money;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +58,7 @@ class ManySellersIT {
                 }
             });
 
-            scene.start(scene.status(batch));
+            scene.start(batch);
             BatchScene.awaitZero(
                     "lines are unpaid before the kill",
                     () -> killed.isDone() ? 0 : REFUNDS - scene.countRefunds(batch, "state = 'succeeded'"));
@@ -113,23 +109,16 @@ class ManySellersIT {
     }
 
     /** Captures the payments, and uploads them as an export with a column for the seller. */
-    private long checkedBatch(BatchScene scene, FakeStripe stripe, List<String> payments) throws IOException {
+    private static long checkedBatch(BatchScene scene, FakeStripe stripe, List<String> payments) {
         var export = new StringBuilder("id,Organiser\n");
         for (int line = 0; line < REFUNDS; line++) {
             stripe.captureDirectCharge(seller(line), payments.get(line), 10_000, "EUR", 300);
             export.append(payments.get(line)).append(',').append(seller(line)).append('\n');
         }
-        Export mapping = Export.forOccasion("Festival")
-                .providerPaymentIdColumn("stripe", "id")
-                .sellerColumn("Organiser")
-                .amount(new Money(TICKET_MINOR, "EUR"));
-        Path file = Files.writeString(folder.resolve("festival.csv"), export);
-        long id = BatchScene.require(scene.batches.upload(file, mapping, Duration.ofMinutes(5)))
-                .id();
-        BatchScene.awaitZero(
-                "lines are unchecked",
-                () -> scene.number("SELECT line_count - checked_lines + (state = 'checking') FROM batches"));
-        return id;
+        return scene.uploadAndAwaitPreview(
+                "/v1/batches?occasion=Festival&provider=stripe&provider_payment_id_column=id"
+                        + "&seller_column=Organiser&amount=45.00&currency=EUR",
+                export.toString());
     }
 
     private static String seller(int line) {

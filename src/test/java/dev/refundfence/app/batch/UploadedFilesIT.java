@@ -4,22 +4,15 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.client.Batch;
-import dev.refundfence.client.BatchClient;
-import dev.refundfence.client.Export;
-import dev.refundfence.client.HttpRefundClient;
-import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
@@ -27,12 +20,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A file goes from the command line or the Java client to its result. What was paid is read at the provider. */
+/** A file goes from the command line or the callers' API to its result. What was paid is read at the provider. */
 @EndToEndTest
 @Tag("slow")
 class UploadedFilesIT {
     private static final Stack STACK = SharedStack.STACK;
     private static final String CALLER = STACK.caller().caller();
+    private static final IntakeClient API =
+            new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
     private static final String HEADER =
             "operation_key;provider;provider_payment_id;captured;amount;reason;currency\r\n";
 
@@ -74,12 +69,10 @@ class UploadedFilesIT {
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_1")).containsExactly(4_500L);
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_2")).containsExactly(1_250L);
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_upload_3")).containsExactly(150L);
-        var caller =
-                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
-        assertThat(caller.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
+        assertThat(API.get("/v1/refunds?batch_id=" + id(paid)).raw().body())
                 .contains("upload_1", "upload_2")
                 .doesNotContain("upload_3");
-        assertThat(caller.get("/v1/refunds/upload_1").text("batch_id")).isEqualTo(id(paid));
+        assertThat(API.get("/v1/refunds/upload_1").text("batch_id")).isEqualTo(id(paid));
     }
 
     @Test
@@ -164,13 +157,9 @@ class UploadedFilesIT {
                         Workbook.row(3, "pi_export_1", "ch_export_1"))
                 .bytes();
         Path second = Files.write(folder.resolve("second.xlsx"), workbook);
-        Export lateShow = Export.forOccasion("late-show").amount(new Money(2_000, "EUR"));
-        assertThat(checkedResult(second, lateShow.providerPaymentIdColumn("stripe", "id")))
+        assertThat(checkedResult(second, "id", "20.00"))
                 .allMatch(line -> line.contains(",skipped,succeeded,20.00,20.00,EUR,re_"));
-        assertThat(checkedResult(
-                        second,
-                        lateShow.providerPaymentIdColumn("stripe", "PaymentIntent ID")
-                                .amount(new Money(2_500, "EUR"))))
+        assertThat(checkedResult(second, "PaymentIntent ID", "25.00"))
                 .allMatch(line -> line.contains(",occasion_refunded,"));
 
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_export_1")).containsExactly(2_000L);
@@ -178,90 +167,67 @@ class UploadedFilesIT {
     }
 
     /** The two lines of the export's result after its check. The batch is then cancelled. */
-    private List<String> checkedResult(Path file, Export export) throws IOException {
-        BatchClient batches = client();
-        long id = done(batches.upload(file, export, Duration.ofMinutes(1))).id();
-        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
+    private List<String> checkedResult(Path file, String idColumn, String amount) throws IOException {
         Path result = folder.resolve("checked.csv");
-        done(batches.downloadResult(id, result, Duration.ofMinutes(1)));
-        done(batches.cancel(id));
+        String preview = refunds(
+                "submit",
+                "--map=provider=stripe",
+                "--map=provider_payment_id_column=" + idColumn,
+                "--map=amount=" + amount,
+                "--map=currency=EUR",
+                "--map=occasion=late-show",
+                "--result=" + result,
+                file);
+        assertThat(API.post("/v1/batches/" + id(preview) + "/cancel", null, "").brief())
+                .isEqualTo("200 cancelled");
         return Files.readAllLines(result).subList(1, 3);
     }
 
-    private static BatchClient client() {
-        return new HttpRefundClient(
-                        URI.create(STACK.applicationUrl()),
-                        CALLER,
-                        STACK.caller().secret())
-                .batches();
+    @Test
+    void large_refund_waits_for_approval_at_the_desk() throws IOException {
+        // The shared stack needs an approval above 50.00 CHF.
+        SharedStack.STRIPE.capture("pi_needs_approval", 6_000, "chf");
+        Path file = file("needs_approval;stripe;pi_needs_approval;60;60;;CHF\r\n");
+
+        String uploaded = refunds("submit", "--yes", file);
+
+        assertThat(uploaded).contains("must approve", "at the desk").endsWith("exit 4");
+        String path = "/v1/batches/" + id(uploaded);
+        assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("403 approval_required");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_needs_approval")).isEmpty();
+
+        DeskClient.logIn(STACK.applicationUrl(), SharedStack.APPROVER.name(), SharedStack.APPROVER.secret())
+                .open("/desk/batch?id=" + id(uploaded))
+                .send("/desk/batch/approve");
+
+        assertThat(refunds("submit", file)).endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_needs_approval")).containsExactly(6_000L);
     }
 
     @Test
-    void operators_file_is_paid_only_after_another_operator_has_approved_it() throws IOException {
-        Path file = file(line("by_operator", "5", ""));
-        OperatorProbe operators = new OperatorProbe(STACK);
+    void caller_pauses_resumes_and_cancels() throws IOException {
+        Path file = file(line("by_api", "5", ""));
+        String path = "/v1/batches/" + id(refunds("submit", file));
 
-        String uploaded = refunds("submit", "--yes", "--caller", CALLER, file);
-        String path = "/batches/" + id(uploaded);
-        String digest = "{\"digest\":\"" + operators.get(path).text("digest") + "\"}";
-
-        assertThat(uploaded).contains("must approve").endsWith("exit 4");
-        assertThat(refunds("submit", "--yes", "--caller", CALLER, file))
-                .contains("must approve")
-                .endsWith("exit 4");
-        IntakeClient caller =
-                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
-        assertThat(caller.post("/v1" + path + "/start", null, digest).brief()).isEqualTo("403 approval_required");
-        assertThat(caller.get("/v1" + path).body().has("uploaded_by")).isFalse();
-        assertThat(operators.post(SharedStack.VIEWER, path + "/cancel", "{}").brief())
-                .isEqualTo("403 role_missing");
-        assertThat(refunds("submit", "--caller", "nobody", file))
-                .contains("caller_unknown")
-                .endsWith("exit 2");
-        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).isEmpty();
-
-        assertThat(operators
-                        .post(STACK.operators().second(), path + "/start", digest)
-                        .status())
-                .isEqualTo(200);
-        assertThat(refunds("submit", "--caller", CALLER, file)).endsWith("exit 0");
-        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_operator")).containsExactly(500L);
-    }
-
-    @Test
-    void java_client_previews_pauses_and_cancels() throws IOException {
-        BatchClient batches = client();
-        Duration timeout = Duration.ofMinutes(1);
-        assertThat(batches.upload(file("x;y\r\n"), timeout)).hasFieldOrPropertyWithValue("code", "line_damaged");
-
-        long id =
-                done(batches.upload(file(line("by_client", "5", "")), timeout)).id();
-        shop.awaitZero("unchecked batches", () -> done(batches.status(id)).digest() == null ? 1 : 0);
-        Batch checked = done(batches.status(id));
-        assertThat(checked.totals())
-                .containsExactly(new Batch.Total("stripe", 1, new Money(500, "EUR"), 1, 0, new Money(0, "EUR")));
-        assertThat(batches.start(id, "another")).hasFieldOrPropertyWithValue("code", "digest_differs");
+        assertThat(start(path, "another").brief()).isEqualTo("409 digest_differs");
         shop.allowSendsTo("stripe", false);
         try {
-            done(batches.startWithRepeats(id, checked.digest()));
-            assertThat(done(batches.pause(id)).pauseReason()).isEqualTo("caller");
-            assertThat(done(batches.resume(id)).state()).isEqualTo("running");
-            done(batches.cancel(id));
+            assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("200 running");
+            assertThat(API.post(path + "/pause", null, "").text("pause")).isEqualTo("caller");
+            assertThat(API.post(path + "/resume", null, "").brief()).isEqualTo("200 running");
+            assertThat(API.post(path + "/cancel", null, "").brief()).isEqualTo("200 cancelled");
         } finally {
             shop.allowSendsTo("stripe", true);
         }
-        shop.awaitZero("open batches", () -> done(batches.status(id)).hasEnded() ? 0 : 1);
+        shop.awaitZero("open batches", () -> API.get(path).body().hasNonNull("ended_at") ? 0 : 1);
 
-        Path result = folder.resolve("result.csv");
-        assertThat(done(batches.downloadResult(id, result, timeout)).linesByOutcome())
-                .containsEntry("cancelled", 1L);
-        assertThat(Files.readString(result)).contains(";EUR;cancelled;");
-        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_client")).isEmpty();
+        assertThat(API.get(path).body().at("/progress/outcomes/cancelled").asInt())
+                .isOne();
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_by_api")).isEmpty();
     }
 
-    private static Batch done(BatchClient.Result answer) {
-        assertThat(answer).isInstanceOf(BatchClient.Done.class);
-        return ((BatchClient.Done) answer).batch();
+    private static IntakeClient.Response start(String batchPath, String digest) {
+        return API.post(batchPath + "/start", null, "{\"digest\":\"" + digest + "\"}");
     }
 
     private static String id(String output) {

@@ -92,16 +92,6 @@ class CallerAccessTest {
             POST /operator/v1/reviews/shop/$review/resolutions {"resolution":"look_up_again","version":"$version","evidence":"e","reason":"r"}
             POST /operator/v1/resolutions/$proposal/approve {"effect":"$effect"}
             POST /operator/v1/resolutions/$proposal/reject {"reason":"r"}
-            GET /operator/v1/batches
-            POST /operator/v1/batches?caller=shop {}
-            GET /operator/v1/batches/$batch
-            GET /operator/v1/batches/$batch/lines
-            GET /operator/v1/batches/$batch/result
-            POST /operator/v1/batches/$batch/start {"digest":"$digest"}
-            POST /operator/v1/batches/$batch/check-again {}
-            POST /operator/v1/batches/$running/pause {}
-            POST /operator/v1/batches/$paused/resume {}
-            POST /operator/v1/batches/$batch/cancel {}
             """;
 
     /** They show no data of a caller. The login's routes are for people who are not logged in. */

@@ -56,7 +56,7 @@ class AccessMatrixIT {
             "/webhooks/stripe",
             "/operator/none",
             "/operator/v1/none",
-            "/operator/v1/batches",
+            "/operator/v1/reviews",
             "/operator/v1/api-docs",
             "/desk/none",
             "/desk/batches",

@@ -3,7 +3,6 @@ package dev.refundfence.client;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
-import dev.refundfence.core.Sha256;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
@@ -146,8 +145,7 @@ public final class HttpRefundClient implements RefundClient {
         long endOfWait = System.nanoTime() + wait.toNanos();
         // A retry asks only for the rest of the wait, so that the service answers before this client gives up.
         return call(
-                () -> preferringToWait(signedJsonRequest("POST", REFUNDS_PATH, refund.key(), json), endOfWait),
-                HttpResponse.BodyHandlers.ofString(),
+                () -> preferringToWait(signedRequest("POST", REFUNDS_PATH, refund.key(), json), endOfWait),
                 timeout.plus(wait));
     }
 
@@ -214,33 +212,22 @@ public final class HttpRefundClient implements RefundClient {
         };
     }
 
-    /** A client for this caller's uploaded files of refunds. It is not part of {@link RefundClient}, because only HTTP offers uploads. */
-    public BatchClient batches() {
-        return new BatchClient(this);
-    }
-
-    Reply call(String method, String path, @Nullable String key, byte[] body) {
-        return call(() -> signedJsonRequest(method, path, key, body), HttpResponse.BodyHandlers.ofString(), timeout);
-    }
-
-    private HttpRequest signedJsonRequest(String method, String path, @Nullable String key, byte[] body) {
-        byte[] sha256 = body.length == 0 ? null : Sha256.digest(body);
-        return signedRequest(
-                method, path, key, sha256, "application/json", HttpRequest.BodyPublishers.ofByteArray(body));
+    private Reply call(String method, String path, @Nullable String key, byte[] body) {
+        return call(() -> signedRequest(method, path, key, body), timeout);
     }
 
     /**
      * Sends a request, and retries it until the time-out. Each try takes a new request from the supplier, because the
      * service accepts a signature only once.
      */
-    Reply call(Supplier<HttpRequest> request, HttpResponse.BodyHandler<String> bodyHandler, Duration timeout) {
+    private Reply call(Supplier<HttpRequest> request, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         try {
             for (long backoff = FIRST_BACKOFF_MILLIS; ; backoff = Math.min(2 * backoff, MAX_BACKOFF_MILLIS)) {
                 NoAnswerException failure;
                 long wait = backoff;
                 try {
-                    Reply reply = sendOnce(request.get(), bodyHandler, end - System.nanoTime());
+                    Reply reply = sendOnce(request.get(), end - System.nanoTime());
                     if (reply.errorCode().startsWith("signature_")) {
                         throw new CredentialsRefusedException(caller, reply.errorCode() + ": " + reply.detail());
                     }
@@ -264,19 +251,13 @@ public final class HttpRefundClient implements RefundClient {
         }
     }
 
-    /** Builds a signed request. {@code sha256} is the body's hash, or null if there is no body. */
-    HttpRequest signedRequest(
-            String method,
-            String path,
-            @Nullable String key,
-            byte @Nullable [] sha256,
-            String type,
-            HttpRequest.BodyPublisher body) {
+    private HttpRequest signedRequest(String method, String path, @Nullable String key, byte[] body) {
         URI uri = URI.create(address.toString().replaceFirst("/$", "") + path);
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).version(HttpClient.Version.HTTP_1_1).method(method, body);
-        if (sha256 != null) {
-            request.header("Content-Type", type);
+        HttpRequest.Builder request = HttpRequest.newBuilder(uri)
+                .version(HttpClient.Version.HTTP_1_1)
+                .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        if (body.length > 0) {
+            request.header("Content-Type", "application/json");
         }
         if (key != null) {
             request.header("Idempotency-Key", key);
@@ -285,15 +266,15 @@ public final class HttpRefundClient implements RefundClient {
         if (traceParent != null) {
             request.header(TraceParent.HEADER, traceParent);
         }
-        signer.sign(Signable.ofBodyHash(method, uri, sha256, key)).forEach(request::header);
+        signer.sign(Signable.of(method, uri, body, key)).forEach(request::header);
         return request.build();
     }
 
     // Waits on a future, because HttpRequest.timeout ends with the response's headers and would not cover a body that
     // stalls.
-    private Reply sendOnce(HttpRequest request, HttpResponse.BodyHandler<String> bodyHandler, long nanos)
+    private Reply sendOnce(HttpRequest request, long nanos)
             throws ExecutionException, TimeoutException, InterruptedException {
-        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, bodyHandler);
+        CompletableFuture<HttpResponse<String>> sent = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
@@ -307,7 +288,7 @@ public final class HttpRefundClient implements RefundClient {
     }
 
     /** Serializes a request's body, without the fields that are null. */
-    static byte[] toJson(Map<String, @Nullable Object> body) {
+    private static byte[] toJson(Map<String, @Nullable Object> body) {
         try {
             return JSON.std.asBytes(body);
         } catch (IOException e) {
@@ -319,7 +300,7 @@ public final class HttpRefundClient implements RefundClient {
      * An HTTP response. It may come from a proxy, so a status alone proves nothing: only a JSON body with the service's
      * fields counts as an answer.
      */
-    record Reply(int status, String body, long retryAfterSeconds) {
+    private record Reply(int status, String body, long retryAfterSeconds) {
 
         boolean isSuccessFor(String idField, String expectedId) {
             return (status == 200 || status == 201) && textFieldOrEmpty(idField).equals(expectedId);

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,11 +67,6 @@ record JsonFields(Map<String, Object> values) {
         return values.get(name) instanceof List<?> given
                 ? given.stream().map(JsonFields::of).toList()
                 : List.of();
-    }
-
-    /** This object as a map. Every value must be an integer. */
-    Map<String, Long> integerMap() {
-        return values.keySet().stream().collect(Collectors.toUnmodifiableMap(name -> name, this::integer));
     }
 
     private static JsonFields of(@Nullable Object json) {

@@ -15,8 +15,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,7 +37,7 @@ class HttpRefundClientTest {
     private final List<Headers> requests = new CopyOnWriteArrayList<>();
     private HttpServer server;
 
-    /** Each reply is a status, a blank and a body; {@code cut} closes the connection instead, and {@code half} within the body. */
+    /** Each reply is a status, a blank and a body; {@code cut} closes the connection instead. */
     private HttpRefundClient answeredWith(String... replies) throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
@@ -48,11 +45,7 @@ class HttpRefundClientTest {
                 exchange.getRequestBody().readAllBytes();
                 requests.add(exchange.getRequestHeaders());
                 String reply = replies[requests.size() - 1];
-                if (reply.equals("half")) {
-                    exchange.sendResponseHeaders(200, 2);
-                    exchange.getResponseBody().write('a');
-                    exchange.getResponseBody().flush();
-                } else if (!reply.equals("cut")) {
+                if (!reply.equals("cut")) {
                     exchange.getResponseHeaders().add("Retry-After", reply.startsWith("429") ? "3600" : "0");
                     exchange.sendResponseHeaders(Integer.parseInt(reply.substring(0, 3)), 0);
                     exchange.getResponseBody().write(reply.substring(4).getBytes(StandardCharsets.UTF_8));
@@ -69,17 +62,6 @@ class HttpRefundClientTest {
         if (server != null) {
             server.stop(0);
         }
-    }
-
-    @Test
-    void a_truncated_result_replaces_no_file(@TempDir Path folder) throws IOException {
-        Path file = Files.writeString(folder.resolve("result.csv"), "earlier");
-        String gone = "404 {\"code\":\"not_found\"}";
-
-        assertThat(answeredWith(gone, "half", gone).batches().downloadResult(7, file, Duration.ofMinutes(1)))
-                .isInstanceOf(BatchClient.Refused.class);
-        assertThat(file).hasContent("earlier");
-        assertThat(folder.toFile().list()).containsExactly("result.csv");
     }
 
     @Test

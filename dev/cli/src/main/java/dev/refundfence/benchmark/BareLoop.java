@@ -43,7 +43,7 @@ final class BareLoop implements BaselineMain.Intake {
     }
 
     @Override
-    public void accept(Refund refund, boolean bulk) throws SQLException {
+    public void accept(Refund refund) throws SQLException {
         steps.store(refund);
         processInBackground(refund);
     }

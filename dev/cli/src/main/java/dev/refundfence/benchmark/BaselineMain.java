@@ -13,12 +13,9 @@ public final class BaselineMain {
     /** A refund request, in euro cents. {@code payment} is the payment's id, which the benchmark also uses as its id at the provider. */
     public record Refund(String key, String payment, long amountMinor) {}
 
-    /**
-     * Accepts refunds. {@code accept} returns once the refund would survive a crash; the provider is called afterwards, in the background.
-     * {@code bulk} marks one of many refunds that can wait.
-     */
+    /** Accepts refunds. {@code accept} returns once the refund would survive a crash; the provider is called afterwards, in the background. */
     interface Intake {
-        void accept(Refund refund, boolean bulk) throws SQLException;
+        void accept(Refund refund) throws SQLException;
     }
 
     private BaselineMain() {}
@@ -36,19 +33,12 @@ public final class BaselineMain {
                 return;
             }
             JsonNode body = BenchHttp.JSON.readTree(exchange.getRequestBody());
-            intake.accept(
-                    new Refund(
-                            exchange.getRequestHeaders().getFirst("Idempotency-Key"),
-                            body.path("payment_id").asString(),
-                            body.path("amount_minor").asLong()),
-                    body.path("bulk").asBoolean(false));
+            intake.accept(new Refund(
+                    exchange.getRequestHeaders().getFirst("Idempotency-Key"),
+                    body.path("payment_id").asString(),
+                    body.path("amount_minor").asLong()));
             BenchHttp.reply(exchange, 201, "{\"state\":\"ready\"}");
         });
-    }
-
-    /** Whether this process sends its refunds to the fake Stripe, within a rate limit, and not to {@link FakeLedger}, which has none. */
-    static boolean usesStripe() {
-        return System.getenv(CountingStripe.BASE_URL_VARIABLE) != null;
     }
 
     static String environmentVariable(String name) {

@@ -3,8 +3,6 @@ package dev.refundfence.benchmark;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.benchmark.BaselineMain.Refund;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -19,12 +17,9 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
     static final String WHERE_KEY = " WHERE operation_key = ?";
 
     final HikariDataSource pool = new HikariDataSource();
-    private final BenchHttp http = new BenchHttp(
-            BenchHttp.CALLER,
-            BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"),
-            FakeLedger.READ_TIMEOUT);
-    private final String providerUrl = BaselineMain.environmentVariable(
-            BaselineMain.usesStripe() ? CountingStripe.BASE_URL_VARIABLE : "REFUNDS_PROVIDERS_LEDGER_BASE_URL");
+    private final BenchHttp http =
+            new BenchHttp(BaselineMain.environmentVariable("REFUNDS_CALLERS_SHOP_SECRETS_0"), FakeLedger.READ_TIMEOUT);
+    private final String providerUrl = BaselineMain.environmentVariable("REFUNDS_PROVIDERS_LEDGER_BASE_URL");
 
     BaselineSteps() throws SQLException {
         pool.setJdbcUrl(BaselineMain.environmentVariable("REFUNDS_DB_URL"));
@@ -67,26 +62,6 @@ final class BaselineSteps implements NaiveWorkflow.Steps {
 
     @Override
     public String send(Refund refund) throws IOException, InterruptedException {
-        return BaselineMain.usesStripe() ? sendToStripe(refund) : sendToLedger(refund);
-    }
-
-    /** Sends the refund in one request. Refund Fence needs two for each refund, because it first fetches the payment from Stripe. */
-    private String sendToStripe(Refund refund) throws IOException, InterruptedException {
-        String form = "payment_intent=" + refund.payment() + "&amount=" + refund.amountMinor()
-                + "&metadata[operation_key]=" + refund.key();
-        HttpResponse<String> answer = http.send(HttpRequest.newBuilder(URI.create(providerUrl + "/v1/refunds"))
-                .header(
-                        "Authorization",
-                        "Bearer " + BaselineMain.environmentVariable("REFUNDS_PROVIDERS_STRIPE_API_KEY"))
-                .header("Idempotency-Key", refund.key())
-                .POST(HttpRequest.BodyPublishers.ofString(form)));
-        if (answer.statusCode() != 200) {
-            throw new IOException("Stripe answered " + answer.statusCode() + " for " + refund.key());
-        }
-        return answer.body();
-    }
-
-    private String sendToLedger(Refund refund) throws IOException, InterruptedException {
         ObjectNode body = BenchHttp.JSON
                 .createObjectNode()
                 .put("ref_tx", refund.payment())

@@ -15,7 +15,7 @@ import picocli.CommandLine.ScopeType;
 
 @Command(
         name = "bench",
-        subcommands = {MassCommand.class, DayCommand.class},
+        subcommands = DayCommand.class,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         showDefaultValues = true,

@@ -15,16 +15,18 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The benchmark's HTTP plumbing: a client that signs its requests, and a small server for the fake provider and the baseline designs. */
 final class BenchHttp {
     static final String CALLER = "shop";
-    static final String OTHER_CALLER = "other";
+    static final String JSON_TYPE = "application/json";
     static final JsonMapper JSON = JsonMapper.shared();
+
+    private static final int RETRY_MILLIS = 50;
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -35,49 +37,48 @@ final class BenchHttp {
         void handle(HttpExchange exchange) throws Exception;
     }
 
-    BenchHttp(String caller, String secret, Duration timeout) {
-        this.signer = new Signer(caller, SigningSecret.of(secret));
+    BenchHttp(String secret, Duration timeout) {
+        this.signer = new Signer(CALLER, SigningSecret.of(secret));
         this.timeout = timeout;
     }
 
     /** Sends one signed POST without retries. Throws unless the status is 201. */
     String postExpectingCreated(String url, String key, String json) throws IOException, InterruptedException {
-        HttpResponse<String> answer = sendSigned("POST", url, key, json);
+        HttpResponse<String> answer = sendSigned("POST", url, key, JSON_TYPE, json);
         if (answer.statusCode() != 201) {
             throw new IOException(url + " answered " + answer.statusCode() + " " + answer.body() + " for " + key);
         }
         return answer.body();
     }
 
-    /**
-     * Requests a refund, and repeats the request after each 429 or 503, as a real client would.
-     *
-     * @param baseUrl gives the application's address for each try
-     * @return how often the request was repeated
-     */
-    int requestRefund(Supplier<String> baseUrl, String key, String json, int retryMillis) throws Exception {
-        AtomicInteger tries = new AtomicInteger();
-        Wait.until(key + " is accepted", retryMillis, () -> {
-            tries.incrementAndGet();
-            HttpResponse<String> answer = sendSigned("POST", baseUrl.get() + "/v1/refunds", key, json);
-            return switch (answer.statusCode()) {
+    /** Sends a signed request, and repeats it after each 429 or 503, as a real client would. Throws unless it then succeeds. */
+    JsonNode call(String method, String url, @Nullable String key, String contentType, String text) throws Exception {
+        AtomicReference<String> responseBody = new AtomicReference<>();
+        Wait.until(method + " " + url + " is accepted", RETRY_MILLIS, () -> {
+            HttpResponse<String> response = sendSigned(method, url, key, contentType, text);
+            responseBody.set(response.body());
+            return switch (response.statusCode()) {
                 case 200, 201 -> true;
                 case 429, 503 -> false;
-                default -> throw new IOException(key + " got " + answer.statusCode() + " " + answer.body());
+                default -> throw new IOException(url + " returned " + response.statusCode() + " " + response.body());
             };
         });
-        return tries.get() - 1;
+        return JSON.readTree(responseBody.get());
     }
 
-    /** Sends one signed request without retries. A GET has no idempotency {@code key}, and its {@code json} is empty. */
-    HttpResponse<String> sendSigned(String method, String url, @Nullable String key, String json)
+    /** {@code key} is the idempotency key, if the request needs one. {@code text} is the body, which is empty for a GET. */
+    private HttpResponse<String> sendSigned(
+            String method, String url, @Nullable String key, String contentType, String text)
             throws IOException, InterruptedException {
         URI address = URI.create(url);
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(address).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+        if (body.length > 0) {
+            request.header("Content-Type", contentType);
+        }
         if (key != null) {
-            request.headers("Content-Type", "application/json", "Idempotency-Key", key);
+            request.header("Idempotency-Key", key);
         }
         signer.sign(Signable.of(method, address, body, key)).forEach(request::header);
         return send(request);
@@ -87,7 +88,7 @@ final class BenchHttp {
         return send(HttpRequest.newBuilder(URI.create(url)));
     }
 
-    HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException, InterruptedException {
         return client.send(request.timeout(timeout).build(), HttpResponse.BodyHandlers.ofString());
     }
 
@@ -119,7 +120,7 @@ final class BenchHttp {
     static void reply(HttpExchange exchange, int status, String json) throws IOException {
         byte[] body = json.getBytes(StandardCharsets.UTF_8);
         try (exchange) {
-            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Content-Type", JSON_TYPE);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }

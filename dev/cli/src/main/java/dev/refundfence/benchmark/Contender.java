@@ -3,7 +3,6 @@ package dev.refundfence.benchmark;
 import dev.refundfence.services.Instance;
 import dev.refundfence.services.Jars;
 import dev.refundfence.services.Ports;
-import dev.refundfence.services.Progress;
 import dev.refundfence.services.SchemaAccess;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A running refund processor that the benchmark measures: one {@link Design} with its JVMs, database schema and Temporal server. */
+/** A running refund processor that the benchmark measures: one {@link Design} with its JVM, database schema and Temporal server. */
 final class Contender {
     private static final List<String> JVM_OPTIONS = List.of(
             // The heap starts at its maximum (the -Xmx that the class Instance passes), so it never grows during a
@@ -34,14 +33,9 @@ final class Contender {
 
     final Design design;
     final Optional<ContenderTemporal> temporal;
-
-    /** The contender's first application process; {@link #launch} starts further ones. */
     final Instance worker;
 
     private final BenchHttp http;
-    private final Progress progress;
-    private final List<String> javaArguments = new ArrayList<>(JVM_OPTIONS);
-    private final Map<String, String> environment = new HashMap<>();
 
     /**
      * Starts the contender, without waiting until it is ready.
@@ -52,12 +46,12 @@ final class Contender {
     Contender(Design design, SharedServers servers, Map<String, String> settings) {
         this.design = design;
         http = servers.http;
-        progress = servers.progress;
         BenchCommand options = servers.options;
         temporal = design == Design.BARE
                 ? Optional.empty()
                 : Optional.of(new ContenderTemporal(
-                        progress, SharedServers.LOG_FOLDER.resolve("" + design), options.productionServer));
+                        servers.progress, SharedServers.LOG_FOLDER.resolve("" + design), options.productionServer));
+        List<String> javaArguments = new ArrayList<>(JVM_OPTIONS);
         javaArguments.addAll(options.defaultCompilers ? List.of() : QUICK_COMPILER_OPTIONS);
         if (design == Design.PRODUCT) {
             javaArguments.addAll(options.productJvmOptions);
@@ -67,7 +61,7 @@ final class Contender {
                     List.of("-cp", System.getProperty("java.class.path"), BaselineMain.class.getName(), design.name()));
         }
         SchemaAccess schema = servers.mysql.createSchema("" + design);
-        environment.putAll(settings);
+        Map<String, String> environment = new HashMap<>(settings);
         environment.put("SERVER_ADDRESS", "127.0.0.1");
         environment.put("MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
         environment.put(
@@ -77,21 +71,15 @@ final class Contender {
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
         environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
         environment.put("REFUNDS_CALLERS_SHOP_SECRETS_0", servers.secret);
-        worker = launch("worker");
-    }
-
-    /** Starts one more process of this contender on free ports, without waiting until it is ready. */
-    Instance launch(String logName) {
         int port = Ports.reserveFree();
         int healthPort = design == Design.PRODUCT ? Ports.reserveFree() : port;
-        Map<String, String> own = new HashMap<>(environment);
-        own.put("SERVER_PORT", "" + port);
-        own.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
-        Path log = SharedServers.LOG_FOLDER.resolve(design + "/" + logName + ".log");
-        var instance =
-                new Instance(progress, new Instance.LaunchSpec("" + design, javaArguments, own, port, healthPort, log));
-        instance.launch();
-        return instance;
+        environment.put("SERVER_PORT", "" + port);
+        environment.put("MANAGEMENT_SERVER_PORT", "" + healthPort);
+        Path log = SharedServers.LOG_FOLDER.resolve(design + "/worker.log");
+        worker = new Instance(
+                servers.progress,
+                new Instance.LaunchSpec("" + design, javaArguments, environment, port, healthPort, log));
+        worker.launch();
     }
 
     /** Requests a refund of 15.00 EUR, and returns when it is accepted. {@code key} is also the id of its payment. */

@@ -2,16 +2,9 @@ package dev.refundfence.benchmark;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.refundfence.benchmark.DayReport.Period;
-import dev.refundfence.client.Batch;
-import dev.refundfence.client.BatchClient;
-import dev.refundfence.client.Export;
-import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Plays the day on which a festival is cancelled. Stripe's export of its payments is uploaded, checked and refunded in full, while other
@@ -36,17 +30,19 @@ final class DayRun {
     private static final int SALE_SECONDS = 35;
     private static final int SECONDS_PER_SINGLE_REFUND = 2;
     private static final int POLL_MILLIS = 100;
+    private static final String EXPORT_MAPPING =
+            "?occasion=festival&provider=stripe&provider_payment_id_column=id&amount=all";
 
     private final SharedServers servers;
     private final int endpointLimit;
     private final LimitedStripe stripe;
     private final Contender refundFence;
-    private final BatchClient batches;
+    private final String batchesUrl;
     private final List<String> payments = new ArrayList<>();
     private final Map<String, Long> singleRequestedAtNanoTime = new ConcurrentHashMap<>();
     private final AtomicInteger singleCount = new AtomicInteger();
     private final OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    private long batchId;
+    private String batchUrl = "";
 
     /** Starts the application, and waits until it is ready. */
     DayRun(SharedServers servers, int endpointLimit) throws IOException {
@@ -54,11 +50,10 @@ final class DayRun {
         this.endpointLimit = endpointLimit;
         stripe = new LimitedStripe(endpointLimit);
         // A refund takes a read and a send, at two endpoints. So this rate uses all that the account allows.
-        refundFence = new Contender(Design.PRODUCT, servers, CountingStripe.settings(stripe.fake, 2 * endpointLimit));
+        refundFence = new Contender(Design.PRODUCT, servers, stripe.settings(2 * endpointLimit));
         stripe.connect(refundFence.worker.url());
         refundFence.worker.awaitReady();
-        batches =
-                new HttpRefundClient(URI.create(refundFence.worker.url()), BenchHttp.CALLER, servers.secret).batches();
+        batchesUrl = refundFence.worker.url() + "/v1/batches";
     }
 
     /** Runs the day, and kills the application. {@code seconds}: how long the lines before the sale need at Stripe's limit. */
@@ -67,7 +62,7 @@ final class DayRun {
         int linesBeforeSale = seconds * endpointLimit;
         List<String> tickets = capture(
                 "ticket", linesBeforeSale + (int) Math.ceil(SALE_SECONDS * DayReport.SHARE_LEFT * endpointLimit));
-        Path export = writeExport(tickets);
+        String export = exportCsv(tickets);
 
         Period check = measure("checking " + tickets.size() + " lines", true, () -> uploadAndAwaitPreview(export));
         Period refunds = measure("refunding", true, () -> {
@@ -96,7 +91,7 @@ final class DayRun {
 
     private void warmUp() throws Exception {
         servers.progress.say("warming up");
-        uploadAndAwaitPreview(writeExport(capture("warm", WARM_UP_SECONDS * endpointLimit)));
+        uploadAndAwaitPreview(exportCsv(capture("warm", WARM_UP_SECONDS * endpointLimit)));
         start();
         requestSingleRefund();
         awaitEnd();
@@ -142,38 +137,28 @@ final class DayRun {
     }
 
     /** Stripe's export of payments names each only by its charge. */
-    private Path writeExport(List<String> ids) throws IOException {
-        return Files.writeString(
-                Files.createTempFile(servers.folder, "payments", ".csv"),
-                ids.stream()
-                        .map(id -> FakeStripe.chargeOf(id) + ",2026-11-02 10:00:00,50.00,0.00,eur,true,Paid\n")
-                        .collect(Collectors.joining(
-                                "", "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Status\n", "")));
+    private static String exportCsv(List<String> ids) {
+        return ids.stream()
+                .map(id -> FakeStripe.chargeOf(id) + ",2026-11-02 10:00:00,50.00,0.00,eur,true,Paid\n")
+                .collect(Collectors.joining(
+                        "", "id,Created date (UTC),Amount,Amount Refunded,Currency,Captured,Status\n", ""));
     }
 
-    private BatchClient.Result upload(Path export) throws IOException {
-        return batches.upload(
-                export,
-                Export.forOccasion("festival")
-                        .providerPaymentIdColumn("stripe", "id")
-                        .allThatIsLeft(),
-                Wait.TIMEOUT);
-    }
-
-    private Batch uploadAndAwaitPreview(Path export) throws Exception {
-        batchId = requireBatch(upload(export)).id();
-        Wait.until("the preview is ready", POLL_MILLIS, () -> status().digest() != null);
-        Batch preview = status();
-        if (!preview.linesByVerdict().keySet().stream()
-                .allMatch(verdict ->
-                        verdict.equals("ready") || preview.linesByVerdict().getOrDefault(verdict, 0L) == 0)) {
-            throw new IOException("not all lines are ready: " + preview.linesByVerdict());
+    private JsonNode uploadAndAwaitPreview(String export) throws Exception {
+        JsonNode uploaded = servers.http.call("POST", batchesUrl + EXPORT_MAPPING, null, "text/csv", export);
+        batchUrl = batchesUrl + "/" + uploaded.path("id").asLong();
+        Wait.until("the preview is ready", POLL_MILLIS, () -> status().hasNonNull("digest"));
+        JsonNode checked = status();
+        JsonNode verdicts = checked.at("/preview/verdicts");
+        if (verdicts.path("ready").asLong() != checked.path("lines").asLong()) {
+            throw new IOException("not all lines are ready: " + verdicts);
         }
-        return preview;
+        return checked;
     }
 
-    private void start() throws IOException {
-        requireBatch(batches.start(batchId, Objects.requireNonNull(status().digest())));
+    private void start() throws Exception {
+        String json = "{\"digest\":\"" + status().path("digest").asString() + "\"}";
+        servers.http.call("POST", batchUrl + "/start", null, BenchHttp.JSON_TYPE, json);
     }
 
     private long awaitPaid(List<String> tickets, int count) throws Exception {
@@ -187,7 +172,7 @@ final class DayRun {
         Wait.until(
                 "the batch has ended, and the single refunds have reached Stripe",
                 POLL_MILLIS,
-                () -> status().hasEnded() && haveSinglesArrived());
+                () -> status().hasNonNull("ended_at") && haveSinglesArrived());
     }
 
     private boolean haveSinglesArrived() {
@@ -203,7 +188,7 @@ final class DayRun {
                 "payment":{"provider":"stripe","provider_payment_id":"%1$s","captured_minor":%2$s,"currency":"EUR"}}\
                 """.formatted(payment, BenchDatabase.CAPTURED_MINOR);
         singleRequestedAtNanoTime.put(payment, System.nanoTime());
-        servers.http.requestRefund(refundFence.worker::url, payment, json, 50);
+        servers.http.call("POST", refundFence.worker.url() + "/v1/refunds", payment, BenchHttp.JSON_TYPE, json);
         return payment;
     }
 
@@ -225,14 +210,7 @@ final class DayRun {
         return new DayReport.Money(sends - stripe.paidAtNanoTime().size(), unpaid, reviewsAndCases);
     }
 
-    private Batch status() throws IOException {
-        return requireBatch(batches.status(batchId));
-    }
-
-    private static Batch requireBatch(BatchClient.Result answer) throws IOException {
-        return switch (answer) {
-            case BatchClient.Done(Batch batch) -> batch;
-            case BatchClient.Refused refused -> throw new IOException("the batch was refused: " + refused);
-        };
+    private JsonNode status() throws Exception {
+        return servers.http.call("GET", batchUrl, null, BenchHttp.JSON_TYPE, "");
     }
 }

@@ -31,8 +31,7 @@ final class LoadGenerator {
     /** Returns the operation keys of the next {@code count} refunds, and makes sure that each has a stored payment whose id is its key. */
     List<String> preparePayments(int count) {
         while (paymentCount < requestCount + count) {
-            database.addPayments(
-                    design, BenchHttp.CALLER, BenchDatabase.LEDGER_PAYMENT_SQL, operationKeys(paymentCount, 1000));
+            database.addPayments(design, operationKeys(paymentCount, 1000));
             paymentCount += 1000;
         }
         return operationKeys(requestCount, count);

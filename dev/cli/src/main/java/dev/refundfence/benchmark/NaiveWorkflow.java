@@ -6,7 +6,6 @@ import io.temporal.activity.ActivityOptions;
 import io.temporal.activity.LocalActivityOptions;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowOptions;
-import io.temporal.common.Priority;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerOptions;
@@ -23,18 +22,12 @@ import java.time.Duration;
  */
 public final class NaiveWorkflow {
     private static final String QUEUE = "refunds";
-    private static final String RATE_LIMITED_QUEUE = "stripe";
     private static final Duration ACTIVITY_TIMEOUT = FakeLedger.READ_TIMEOUT.plusSeconds(1);
 
     // High enough that no task waits for a Temporal poller or execution slot, as it would with the default of five
     // pollers.
     private static final int POLLERS = 16;
     private static final int EXECUTION_SLOTS = 500;
-
-    // Temporal's own answer to a backlog: a task queue hands out tasks of a lower key first. The keys go from 1 to 5,
-    // and the default is 3. A workflow's activities inherit its priority.
-    private static final Priority BULK_PRIORITY =
-            Priority.newBuilder().setPriorityKey(5).build();
 
     @WorkflowInterface
     public interface RefundFlow {
@@ -51,28 +44,24 @@ public final class NaiveWorkflow {
         void complete(Refund refund, String receipt) throws SQLException;
     }
 
-    private record RefundFlowImpl(boolean local, boolean rateLimited) implements RefundFlow {
+    private record RefundFlowImpl(boolean local) implements RefundFlow {
         @Override
         public void refund(Refund refund) throws Exception {
-            Steps steps = local || rateLimited
+            Steps steps = local
                     ? Workflow.newLocalActivityStub(
                             Steps.class,
                             LocalActivityOptions.newBuilder()
                                     .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
                                     .build())
-                    : activitiesOn(QUEUE);
+                    : Workflow.newActivityStub(
+                            Steps.class,
+                            ActivityOptions.newBuilder()
+                                    .setTaskQueue(QUEUE)
+                                    .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
+                                    .build());
             steps.store(refund);
-            String receipt = (rateLimited ? activitiesOn(RATE_LIMITED_QUEUE) : steps).send(refund);
+            String receipt = steps.send(refund);
             steps.complete(refund, receipt);
-        }
-
-        private static Steps activitiesOn(String queue) {
-            return Workflow.newActivityStub(
-                    Steps.class,
-                    ActivityOptions.newBuilder()
-                            .setTaskQueue(queue)
-                            .setStartToCloseTimeout(ACTIVITY_TIMEOUT)
-                            .build());
         }
     }
 
@@ -80,11 +69,9 @@ public final class NaiveWorkflow {
 
     /**
      * Starts a Temporal worker, and returns the intake that starts a workflow for each refund. With {@code local} all activities are local,
-     * and workflows start eagerly. With Stripe as the provider, {@code send} runs on a rate-limited task queue and the other two activities
-     * are local, because a machine with two cores could not reach the rate limit otherwise.
+     * and workflows start eagerly.
      */
     static BaselineMain.Intake startWorker(Steps steps, boolean local) {
-        boolean rateLimited = BaselineMain.usesStripe();
         WorkflowClient client = ContenderTemporal.connect(BaselineMain.environmentVariable("TEMPORAL_ADDRESS"));
         WorkerFactory factory = WorkerFactory.newInstance(client);
         Worker worker = factory.newWorker(
@@ -99,22 +86,14 @@ public final class NaiveWorkflow {
                         // workflow task and run its local activities again, which pays twice.
                         .setDefaultDeadlockDetectionTimeout(ACTIVITY_TIMEOUT.toMillis())
                         .build());
-        worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new RefundFlowImpl(local, rateLimited));
+        worker.registerWorkflowImplementationFactory(RefundFlow.class, () -> new RefundFlowImpl(local));
         worker.registerActivitiesImplementations(steps);
-        if (rateLimited) {
-            WorkerOptions limit = WorkerOptions.newBuilder()
-                    .setMaxTaskQueueActivitiesPerSecond(
-                            Integer.parseInt(BaselineMain.environmentVariable(CountingStripe.RATE_LIMIT_VARIABLE)))
-                    .build();
-            factory.newWorker(RATE_LIMITED_QUEUE, limit).registerActivitiesImplementations(steps);
-        }
         factory.start();
-        return (refund, bulk) -> {
+        return refund -> {
             WorkflowOptions options = WorkflowOptions.newBuilder()
                     .setTaskQueue(QUEUE)
                     .setWorkflowId(ContenderTemporal.workflowId(refund.key()))
                     .setDisableEagerExecution(!local)
-                    .setPriority(bulk ? BULK_PRIORITY : Priority.getDefaultInstance())
                     .build();
             client.newUntypedWorkflowStub(RefundFlow.class.getSimpleName(), options)
                     .start(refund);

@@ -3,7 +3,6 @@ package dev.refundfence.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -58,13 +57,9 @@ final class Report {
     }
 
     private String row(String title, Function<Design, String> cell) {
-        return row(String.format(Locale.ROOT, "%-36s", title), designs, cell);
-    }
-
-    static String row(String title, Collection<Design> designs, Function<Design, String> cell) {
         return designs.stream()
                 .map(design -> String.format(Locale.ROOT, " %23s |", cell.apply(design)))
-                .collect(Collectors.joining("", "| " + title + " |", "\n"));
+                .collect(Collectors.joining("", String.format(Locale.ROOT, "| %-36s |", title), "\n"));
     }
 
     private OptionalDouble largestMedian(Metric metric) {

@@ -28,7 +28,7 @@ final class SharedServers {
     final BenchCommand options;
     final Path folder = Folders.createTemporary("run");
     final String secret = UUID.randomUUID().toString();
-    final BenchHttp http = new BenchHttp(BenchHttp.CALLER, secret, Wait.TIMEOUT);
+    final BenchHttp http = new BenchHttp(secret, Wait.TIMEOUT);
     final FakeLedger provider = new FakeLedger();
     final int providerPort = Ports.reserveFree();
     final DatabaseServer mysql;

@@ -21,8 +21,8 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 /**
- * Refunds the tickets of a {@link CancelledEvent} as one batch (an uploaded CSV file), playing the operator who uploads it and the one who
- * approves it. Unrelated "single" refunds are requested meanwhile, to show that the batch does not hold them up. Not thread-safe.
+ * Refunds the tickets of a {@link CancelledEvent} as one batch (an uploaded CSV file), playing the shop that runs it through the
+ * callers' API, and the operator who reports a top-up. Unrelated "single" refunds are requested meanwhile, to show that the batch does not hold them up. Not thread-safe.
  */
 final class MassDemo {
 
@@ -38,8 +38,7 @@ final class MassDemo {
     private static final Duration SINGLE_REFUND_INTERVAL = Duration.ofSeconds(3);
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
     private static final int SINGLES_DURING_PAUSE = 5;
-    private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS =
-            Map.of("upload_batch", 1L, "approve_batch", 1L, "pause_batch", 1L, "resume_batch", 1L, "report_top_up", 1L);
+    private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS = Map.of("report_top_up", 1L);
 
     private record BatchProgress(Map<String, Long> outcomes) {}
 
@@ -60,7 +59,7 @@ final class MassDemo {
     private final CancelledEvent event;
     private final ApplicationTables tables;
     private final PrintStream out;
-    private final RestClient uploader;
+    private final RestClient shop;
     private final RestClient approver;
     private final long startNanoTime = System.nanoTime();
     private long batchId;
@@ -70,7 +69,10 @@ final class MassDemo {
         this.event = event;
         this.tables = tables;
         this.out = out;
-        uploader = DemoOperators.clientFor(stack, stack.operators().first());
+        shop = RestClient.builder()
+                .baseUrl(stack.applicationUrl() + "/v1")
+                .defaultHeaders(headers -> headers.setBearerAuth(stack.caller().bearerKey()))
+                .build();
         approver = DemoOperators.clientFor(stack, stack.operators().second());
     }
 
@@ -84,7 +86,7 @@ final class MassDemo {
         if (killPhases.contains(Phase.CHECK)) {
             killDuring("the check", "checked_lines", 1);
         }
-        approve();
+        start();
         if (killPhases.contains(Phase.ACCEPTANCE)) {
             // Lines are accepted shortly before their sends.
             awaitPercentPaid(10);
@@ -116,16 +118,14 @@ final class MassDemo {
     }
 
     void upload() {
-        batchId = Objects.requireNonNull(uploader.post()
-                        .uri(
-                                "/batches?caller={caller}&name=festival.csv",
-                                stack.caller().caller())
+        batchId = Objects.requireNonNull(shop.post()
+                        .uri("/batches?name=festival.csv")
                         .contentType(MediaType.parseMediaType("text/csv"))
                         .body(event.refundsCsv())
                         .retrieve()
                         .body(Batch.class))
                 .id();
-        printProgress("an event is cancelled, and an operator has uploaded " + event.ticketCount
+        printProgress("an event is cancelled, and the shop has uploaded " + event.ticketCount
                 + " refunds with their payments");
         // Printing the password is safe: it opens only the demo's application, which listens on loopback and ends with
         // this process.
@@ -134,7 +134,7 @@ final class MassDemo {
                 + stack.operators().first().secret());
     }
 
-    void approve() {
+    void start() {
         // The check asks Stripe about each payment, so only a standstill may time out.
         for (long checked = 0;
                 checked < event.ticketCount;
@@ -142,10 +142,10 @@ final class MassDemo {
             long before = checked;
             await("the check", () -> tables.countBatchLinesDone(batchId, "checked_lines") > before);
         }
-        postAsApprover(
-                "/batches/" + batchId + "/start",
-                Map.of("digest", Objects.requireNonNull(readBatch().digest())));
-        printProgress("a second operator has approved the preview; Stripe loses a fifth of its replies");
+        Map<String, String> body =
+                Map.of("digest", Objects.requireNonNull(readBatch().digest()));
+        DemoOperators.post(shop, "/batches/{id}/start", body, batchId).toBodilessEntity();
+        printProgress("the shop has confirmed the preview; Stripe loses a fifth of its replies");
     }
 
     private void killDuring(String phase, String counterColumn, int afterLines) {
@@ -165,7 +165,7 @@ final class MassDemo {
 
     /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
     private boolean checkPauseStopsSendsThenResume() {
-        postAsApprover("/batches/" + batchId + "/pause", Map.of("reason", "the organiser is on the phone"));
+        postCommand("pause");
         // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
         // application time to record such requests, so that they are counted as begun before the pause.
         requestSingleRefundAndWait();
@@ -174,7 +174,7 @@ final class MassDemo {
             requestSingleRefundAndWait();
         }
         long further = Math.max(0, event.ticketsReceivedByStripe() - begun);
-        postAsApprover("/batches/" + batchId + "/resume", Map.of());
+        postCommand("resume");
         printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and "
                 + further + " further lines");
         return further == 0;
@@ -189,13 +189,14 @@ final class MassDemo {
         event.emptyBalance();
         requestSinglesAndWatchUntil(batch -> "low_balance".equals(batch.pause()));
         int refused = event.topUp();
-        postAsApprover("/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"));
+        DemoOperators.post(approver, "/low-balances/stripe/topped-up", Map.of("reason", "transfer from the bank"))
+                .toBodilessEntity();
         printProgress("the balance ran out, and the batch paused itself after " + refused
                 + " refusals; one top-up is reported");
     }
 
     void cancel() {
-        postAsApprover("/batches/" + batchId + "/cancel", Map.of("reason", "the event takes place after all"));
+        postCommand("cancel");
         printProgress("cancelled after " + event.ticketsReceivedByStripe() + " lines");
     }
 
@@ -206,7 +207,7 @@ final class MassDemo {
         printProgress("the batch has ended");
         Files.write(
                 result,
-                Objects.requireNonNull(uploader.get()
+                Objects.requireNonNull(shop.get()
                         .uri("/batches/{id}/result", batchId)
                         .retrieve()
                         .body(byte[].class)));
@@ -268,11 +269,11 @@ final class MassDemo {
 
     private Batch readBatch() {
         return Objects.requireNonNull(
-                uploader.get().uri("/batches/{id}", batchId).retrieve().body(Batch.class));
+                shop.get().uri("/batches/{id}", batchId).retrieve().body(Batch.class));
     }
 
-    private void postAsApprover(String path, Map<String, String> body) {
-        DemoOperators.post(approver, path, body).toBodilessEntity();
+    private void postCommand(String command) {
+        shop.post().uri("/batches/{id}/{command}", batchId, command).retrieve().toBodilessEntity();
     }
 
     private static String formatCounts(Map<String, Long> byName) {

@@ -33,7 +33,7 @@ class MassDemoIT {
     Path folder;
 
     @Test
-    void three_kills_a_pause_and_an_empty_balance_cost_one_approval_and_one_top_up() throws Exception {
+    void three_kills_a_pause_and_an_empty_balance_cost_one_top_up() throws Exception {
         try (var event = new CancelledEvent(LINES);
                 Stack stack = start(event);
                 var records = new ApplicationTables(stack.applicationSchema())) {
@@ -48,9 +48,7 @@ class MassDemoIT {
             assertThat(comparison.outcomes()).isEqualTo(Map.of("paid", (long) LINES));
             assertThat(comparison.atProvider()).isEqualTo(comparison.inFile());
             assertThat(event.lostReplies()).isGreaterThanOrEqualTo(LINES / 5);
-            assertThat(records.countOperatorActions())
-                    .containsOnlyKeys("upload_batch", "approve_batch", "pause_batch", "resume_batch", "report_top_up")
-                    .allSatisfy((action, times) -> assertThat(times).as(action).isOne());
+            assertThat(records.countOperatorActions()).isEqualTo(Map.of("report_top_up", 1L));
             assertThat(records.countResolutionsAndCases()).isZero();
             assertThat(clean)
                     .as("the demo's own verdict, which includes the pause")
@@ -65,7 +63,7 @@ class MassDemoIT {
                 var records = new ApplicationTables(stack.applicationSchema())) {
             var demo = new MassDemo(stack, event, records, System.out);
             demo.upload();
-            demo.approve();
+            demo.start();
             demo.awaitPercentPaid(50);
 
             demo.cancel();

@@ -172,7 +172,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /** Pauses a started batch: no further send begins. Refunds that may have been sent already are still followed to their outcome. */
-    public Answer pause(long id, Actor actor, @Nullable String reason) {
+    public Answer pause(long id, Actor actor) {
         return runCommand(id, actor, (sql, row) -> {
             if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
@@ -180,8 +180,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             BatchPauseReason pause = actor.operator() == null ? BatchPauseReason.CALLER : BatchPauseReason.OPERATOR;
             // A caller must not replace a pause that only an operator can end, or it could then resume the batch.
             if (row.getPause() != pause && (actor.operator() != null || !onlyOperatorMayResume(row))) {
-                BatchRows.changeToPaused(sql, row, pause, actor.name(), reason);
-                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, reason);
+                BatchRows.changeToPaused(sql, row, pause, actor.name(), null);
+                auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.PAUSE_BATCH, null);
             }
             return null;
         });

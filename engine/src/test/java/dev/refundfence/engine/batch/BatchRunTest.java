@@ -252,12 +252,12 @@ class BatchRunTest {
         ClaimAnswer claimed = shop.store.claim(shop.job("k-1"));
         shop.store.accepted();
 
-        shop.batches.pause(id, ANN, "wrong file?");
+        shop.batches.pause(id, ANN);
         shop.finish(claimed);
 
         assertThat(shop.sendRound()).isOne();
         assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 3));
-        shop.batches.pause(id, CALLER, null);
+        shop.batches.pause(id, CALLER);
         assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
         shop.batches.resume(id, BOB);
         shop.store.rows.isDue(shop.job("k-1"));
@@ -389,7 +389,7 @@ class BatchRunTest {
         shop.runWithoutSends();
         assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).isEmpty();
 
-        shop.batches.pause(id, ANN, "let us look first");
+        shop.batches.pause(id, ANN);
 
         assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).containsOnlyKeys(line);
     }

@@ -62,7 +62,7 @@ class StuckBatchTest {
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
         assertThat(stuck()).isEmpty();
 
-        shop.batches.pause(id, BOB, null);
+        shop.batches.pause(id, BOB);
         letTimePass();
         assertThat(stuck()).isEmpty();
 

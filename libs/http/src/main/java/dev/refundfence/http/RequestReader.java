@@ -66,17 +66,12 @@ public final class RequestReader {
         }
     }
 
-    public static void requireCsvOrExcel(HttpServletRequest request) {
-        if (!isCsv(request.getContentType()) && !isExcel(request.getContentType())) {
+    static void requireCsvOrExcel(HttpServletRequest request) {
+        if (!isCsv(request.getContentType()) && !EXCEL.equalsIgnoreCase(request.getContentType())) {
             throw new ProblemException(
                     RequestProblem.MEDIA_TYPE_UNSUPPORTED,
                     "send the file itself, with Content-Type: text/csv or " + EXCEL);
         }
-    }
-
-    /** Whether a Content-Type header is {@link #EXCEL}; false for null. */
-    public static boolean isExcel(@Nullable String contentType) {
-        return EXCEL.equalsIgnoreCase(contentType);
     }
 
     /** Whether a Content-Type header is text/csv; false for null. */

@@ -239,7 +239,7 @@ class BatchPagesController {
     @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
     @CallerScoped
     String pause(@RequestParam long id, CurrentUser user, RedirectAttributes redirect) {
-        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name()), null), null, redirect);
+        return redirectWithNotice(id, batches.pause(id, Actor.operator(user.name())), null, redirect);
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.refundfence.app.operator.api;
 
-import dev.refundfence.app.batch.BatchProblem;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.http.ApiDocumentCustomizer;
@@ -30,7 +29,7 @@ class OperatorDocumentConfiguration {
     ApiDocumentCustomizer operatorDocument(@Value("${server.servlet.context-path:}") String contextPath) {
         return new ApiDocumentCustomizer(
                 "Refunds: the operator API",
-                Stream.<ProblemCode[]>of(OperatorProblem.values(), BatchProblem.values(), Bulkhead.Refusal.values())
+                Stream.<ProblemCode[]>of(OperatorProblem.values(), Bulkhead.Refusal.values())
                         .flatMap(Stream::of)
                         .toList(),
                 document -> addServerAndSecurity(document, contextPath));

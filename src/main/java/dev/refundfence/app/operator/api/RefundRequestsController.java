@@ -56,7 +56,7 @@ class RefundRequestsController {
 
     /**
      * Asks for a refund in a caller's name. It is sent only after another operator has approved it, unless it is within the limits for
-     * acting alone. For many refunds, upload a batch.
+     * acting alone. For many refunds, upload a batch at the desk.
      */
     @PostMapping("/refunds")
     @PreAuthorize("hasRole('REVIEWER')")

@@ -122,6 +122,12 @@ class BatchPagesTest {
     }
 
     @Test
+    void an_unknown_caller_is_rejected() {
+        assertThat(ann.open("/desk/batches/columns?caller=nobody&file=none").text())
+                .contains("must be one of refunds.callers");
+    }
+
+    @Test
     void the_uploader_cannot_approve() {
         check();
         assertThat(ann.open(page).send("/desk/batch/approve").text()).contains("The batch was not approved");

@@ -215,8 +215,7 @@ class InboxTest {
                 "/desk/batches",
                 "/desk/reconciliation",
                 "/desk/audit",
-                "/operator/v1/reviews",
-                "/operator/v1/batches");
+                "/operator/v1/reviews");
         Visitor visitor = new Visitor(desk).logIn("bob");
         visitor.headers.put("Authorization", "Basic " + HttpHeaders.encodeBasicAuth("bob", DeskFixture.SECRET, null));
         addOneOfEach(payment, batch);

@@ -125,7 +125,14 @@ class OperatorAccessTest {
 
     @Test
     void change_without_json_is_refused_before_it_reaches_a_controller() {
-        assertThat(send("POST", "/operator/v1/batches/1/resume", "Content-Type", "text/plain"))
-                .isEqualTo("415 media_type_unsupported");
+        OperatorHttpClient bob = fixture.as("bob");
+
+        Response response = bob.call(bob.request("/operator/v1/events/redrive")
+                .header("Content-Type", "text/plain")
+                .POST(BodyPublishers.noBody()));
+
+        assertThat(response.brief()).isEqualTo("415 media_type_unsupported");
+        // Only the security filter's message mentions files. The controller would reject this request too.
+        assertThat(response.raw().body()).contains("text/csv for a file");
     }
 }

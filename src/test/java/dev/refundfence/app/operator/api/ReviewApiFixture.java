@@ -1,8 +1,6 @@
 package dev.refundfence.app.operator.api;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.refundfence.app.batch.BatchApi;
-import dev.refundfence.app.batch.BatchFileService;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
@@ -18,9 +16,6 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.batch.BatchReports;
-import dev.refundfence.engine.batch.BatchUploads;
-import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
@@ -134,12 +129,6 @@ final class ReviewApiFixture implements AutoCloseable {
         SettlementController.class,
         Settlements.class,
         OperatorDocumentConfiguration.class,
-        OperatorBatchesController.class,
-        BatchApi.class,
-        BatchFileService.class,
-        Batches.class,
-        BatchUploads.class,
-        BatchReports.class,
         RefundRequestsController.class,
         RefundRequestService.class,
         PaymentReviewController.class,
@@ -172,7 +161,6 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(SsoAccounts.class, () -> new SsoAccounts(transactions, transactions, ""));
                     beans.registerBean(
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
-                    beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of()));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
                     beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
