@@ -131,11 +131,11 @@ public final class ProviderCheck {
         }
         // Some providers refuse a payment's second refund of the same amount, so the amount grows with the number of
         // earlier refunds.
-        return new Money(smallestAmountMinor(contract, currency) * (earlierRefunds + 1), currency);
+        return new Money(smallestAmountMinor(currency) * (earlierRefunds + 1), currency);
     }
 
     /** The smallest amount that the provider can refund in this currency, in minor units. */
-    static long smallestAmountMinor(ProviderContract contract, String currency) {
+    private long smallestAmountMinor(String currency) {
         int decimals = Money.decimals(currency);
         return BigDecimal.ONE
                 .movePointRight(decimals - contract.capabilities().exponents().getOrDefault(currency, decimals))
@@ -143,12 +143,12 @@ public final class ProviderCheck {
     }
 
     private SendRequest nthRefundRequest(Money firstAmount, int number) {
-        long minor = firstAmount.minor() + (number - 1) * smallestAmountMinor(contract, firstAmount.currency());
-        return newRefundRequest(gateway, testPayment, new Money(minor, firstAmount.currency()));
+        long minor = firstAmount.minor() + (number - 1) * smallestAmountMinor(firstAmount.currency());
+        return newRefundRequest(new Money(minor, firstAmount.currency()));
     }
 
     /** Builds the request for one test refund, under a new random idempotency key, with the provider's request body already rendered. */
-    static SendRequest newRefundRequest(ProviderGateway gateway, PaymentUnderTest testPayment, Money amount) {
+    private SendRequest newRefundRequest(Money amount) {
         var key = new RefundKey(
                 new Caller("provider-check"), new OperationKey(UUID.randomUUID().toString()));
         Function<@Nullable String, SendRequest> withRenderedRequest = request -> new SendRequest(

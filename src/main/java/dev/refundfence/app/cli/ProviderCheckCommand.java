@@ -3,21 +3,17 @@ package dev.refundfence.app.cli;
 import dev.refundfence.app.check.Finding;
 import dev.refundfence.app.check.ProviderCheck;
 import dev.refundfence.app.check.ProviderCheck.PaymentUnderTest;
-import dev.refundfence.app.check.RefundedTotalCheck;
 import dev.refundfence.app.check.WebhookListener;
 import dev.refundfence.app.settings.ProviderProperties;
 import dev.refundfence.app.settings.SettingsCheck;
 import dev.refundfence.app.text.TextTables;
-import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
-import dev.refundfence.provider.WholeDollars;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,13 +60,6 @@ final class ProviderCheckCommand extends PrintingCommand {
     private @Nullable String currency;
 
     @Option(
-            names = "--captured",
-            paramLabel = "MINOR",
-            description =
-                    "Its amount in minor units, at a provider without keys: 150000 for NT$1,500. One refund is made there.")
-    private @Nullable Long capturedMinor;
-
-    @Option(
             names = "--listen",
             paramLabel = "PORT",
             description = "Take the webhooks on this port of 127.0.0.1, at any path. Adyen needs it.")
@@ -101,19 +90,11 @@ final class ProviderCheckCommand extends PrintingCommand {
             throw new IllegalArgumentException("--payment " + malformed.getMessage(), malformed);
         }
         var subject = new PaymentUnderTest(providerName, payment, currency, Duration.ofSeconds(waitSeconds));
-        String where =
-                " of %s, in the test account %s at %s.".formatted(payment, settings.account(), settings.baseUrl());
+        printProgress("This makes two tiny refunds of %s, in the test account %s at %s."
+                .formatted(payment, settings.account(), settings.baseUrl()));
         List<Finding> findings;
-        if (gateway.contract().looksUpByDifference()) {
-            Money amount = parseCapturedAmount(gateway);
-            printProgress("This refunds "
-                    + (gateway.contract().capabilities().partialRefunds() ? "the smallest amount" : "all") + where);
-            findings = new RefundedTotalCheck(gateway, subject, amount, step -> printProgress("  " + step)).run();
-        } else {
-            printProgress("This makes two tiny refunds" + where);
-            try (WebhookListener listener = webhookListener(type, settings)) {
-                findings = new ProviderCheck(gateway, subject, step -> printProgress("  " + step)).run(listener);
-            }
+        try (WebhookListener listener = webhookListener(type, settings)) {
+            findings = new ProviderCheck(gateway, subject, step -> printProgress("  " + step)).run(listener);
         }
         print(
                 toJson(type, findings),
@@ -127,19 +108,6 @@ final class ProviderCheckCommand extends PrintingCommand {
             default -> finding.verdict() == Finding.Verdict.BROKEN;
         });
         return failed ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
-    }
-
-    private Money parseCapturedAmount(ProviderGateway gateway) {
-        if (capturedMinor == null || capturedMinor < 1 || capturedMinor > Money.MAX_MINOR) {
-            throw new IllegalArgumentException(
-                    "--captured must be the payment's amount in minor units, such as 150000 for NT$1,500");
-        }
-        var amount = new Money(capturedMinor, Objects.requireNonNullElse(currency, WholeDollars.TWD));
-        String validationError = gateway.contract().capabilities().amountError(amount);
-        if (validationError != null) {
-            throw new IllegalArgumentException("--captured: " + validationError);
-        }
-        return amount;
     }
 
     private ProviderProperties loadProviderSettings() {

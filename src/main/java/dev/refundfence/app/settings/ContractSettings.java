@@ -1,20 +1,13 @@
 package dev.refundfence.app.settings;
 
-import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderContract.TimeLimits;
-import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +26,6 @@ import org.jspecify.annotations.Nullable;
  * @param unknownFor how long an outcome may be unknown before the refund goes to review
  * @param maxInFlight how long after we have sent a request the provider may still execute it
  * @param webhookIsProof whether an authentic webhook alone decides a refund's result, without a look-up to confirm it
- * @param onlyRefunder Whether nobody else refunds on this account, not even in the dashboard. It is off by default, and only for a provider
- *     without idempotency keys (see docs/explanation/providers-without-keys.md).
- * @param onlyRefunderSince The time from which nobody else refunds, such as {@code 2027-01-15T09:00:00Z}. A refund that was made elsewhere
- *     turns {@code only-refunder} off; a later time here turns it on again.
- * @param noSends The time of the provider's daily batch, in which no refund is sent to it, such as {@code 20:05-20:35 Asia/Taipei}, or
- *     {@code none}.
  */
 record ContractSettings(
         @Nullable Duration keyLife,
@@ -51,12 +38,7 @@ record ContractSettings(
         @Nullable Duration pendingFor,
         @Nullable Duration unknownFor,
         @Nullable Duration maxInFlight,
-        @Nullable Boolean webhookIsProof,
-        @Nullable Boolean onlyRefunder,
-        @Nullable Instant onlyRefunderSince,
-        @Nullable String noSends) {
-
-    private static final Pattern DAILY_WINDOW = Pattern.compile("(\\d\\d:\\d\\d)-(\\d\\d:\\d\\d) (\\S+)");
+        @Nullable Boolean webhookIsProof) {
 
     /** Applies the overrides. An invalid value throws an {@link IllegalArgumentException} that names its key. */
     ProviderContract applyTo(ProviderContract contract) {
@@ -81,28 +63,7 @@ record ContractSettings(
                         orDefault(webhookIsProof, terms.webhookIsProof()),
                         terms.partialRefunds(),
                         terms.exponents(),
-                        terms.readsPayment()))
-                .with(new AccountTerms(
-                        orDefault(onlyRefunder, contract.account().onlyRefunder()),
-                        orDefault(onlyRefunderSince, contract.account().onlyRefunderSince()),
-                        noSends == null ? contract.account().dailyBatch() : parseDailyWindow(noSends)));
-    }
-
-    private static AccountTerms.@Nullable DailyWindow parseDailyWindow(String text) {
-        if (text.equals("none")) {
-            return null;
-        }
-        var error = "contract.no-sends must be like 20:05-20:35 Asia/Taipei, or none";
-        Matcher parts = DAILY_WINDOW.matcher(text);
-        if (!parts.matches()) {
-            throw new IllegalArgumentException(error);
-        }
-        try {
-            return new AccountTerms.DailyWindow(
-                    LocalTime.parse(parts.group(1)), LocalTime.parse(parts.group(2)), ZoneId.of(parts.group(3)));
-        } catch (DateTimeException impossible) {
-            throw new IllegalArgumentException(error, impossible);
-        }
+                        terms.readsPayment()));
     }
 
     private static <T> T orDefault(@Nullable T override, T usual) {

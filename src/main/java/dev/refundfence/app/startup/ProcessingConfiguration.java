@@ -106,8 +106,7 @@ public class ProcessingConfiguration {
             Transactions transactions,
             EvidenceInbox inbox,
             Providers providers,
-            ProviderControls controls,
             RefundsProperties properties) {
-        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers, controls);
+        return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers);
     }
 }

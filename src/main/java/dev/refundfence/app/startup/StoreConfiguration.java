@@ -222,7 +222,7 @@ public class StoreConfiguration {
             EvidenceInbox inbox,
             OperatorPermissions staff,
             DailyLimits limits) {
-        var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
+        var reader = new PaymentReader(providers, inbox);
         return new Resolutions(transactions, contractByProvider(providers), reader::readBeforePaying, staff, limits);
     }
 

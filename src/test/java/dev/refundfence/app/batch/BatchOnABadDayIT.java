@@ -38,7 +38,7 @@ class BatchOnABadDayIT {
     private final Shop shop = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "adyen", "linepay"})
+    @ValueSource(strings = {"stripe", "adyen"})
     void a_debt_that_is_refunded_singly_between_upload_and_start_is_paid_once(String provider) {
         Purchase purchase = Purchase.at(provider);
         String batch = upload(List.of(purchase), "line", "100", "30");
@@ -53,7 +53,7 @@ class BatchOnABadDayIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "adyen", "linepay"})
+    @ValueSource(strings = {"stripe", "adyen"})
     void all_pays_everything_after_a_file_with_a_tenth_was_cancelled(String provider) {
         List<Purchase> purchases =
                 Stream.generate(() -> Purchase.at(provider)).limit(3).toList();
@@ -91,10 +91,9 @@ class BatchOnABadDayIT {
         assertPaid(List.of(purchase), 10_000L);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"stripe", "linepay"})
-    void a_corrected_file_pays_everybody_after_one_with_wrong_captures(String provider) {
-        List<Purchase> purchases = unregistered(provider, 14);
+    @Test
+    void a_corrected_file_pays_everybody_after_one_with_wrong_captures() {
+        List<Purchase> purchases = unregistered("stripe", 14);
         List<Purchase> registeredByShop = purchases.subList(0, 3);
         registeredByShop.forEach(purchase -> register(purchase, 10_000));
         String wrong = upload(purchases, "wrong", "120", "all");
@@ -208,10 +207,10 @@ class BatchOnABadDayIT {
 
     private static void register(Purchase purchase, long capturedMinor) {
         String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}""";
+                {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}""";
         assertThat(SHOP.put(
                                 "/v1/payments/" + purchase.id(),
-                                body.formatted(purchase.provider(), purchase.id(), capturedMinor, purchase.currency()))
+                                body.formatted(purchase.provider(), purchase.id(), capturedMinor))
                         .status())
                 .isEqualTo(201);
     }
@@ -221,7 +220,7 @@ class BatchOnABadDayIT {
         String reason = "file " + UUID.randomUUID();
         String file = purchases.stream()
                 .map(it -> String.join(
-                        ",", it.key(refund), it.id(), it.provider(), it.id(), captured, amount, reason, it.currency()))
+                        ",", it.key(refund), it.id(), it.provider(), it.id(), captured, amount, reason, "EUR"))
                 .collect(Collectors.joining(
                         "\n",
                         "operation_key,payment_id,provider,provider_payment_id,captured,amount,reason,currency\n",

@@ -148,7 +148,7 @@ class NoRequestIsForgottenIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen", "linepay"})
+    @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
     void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
@@ -172,9 +172,9 @@ class NoRequestIsForgottenIT {
 
     private static String withHistory(Purchase purchase, String moreFields) {
         return """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"%s",
+                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR",
                 "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(
-                        purchase.provider(), purchase.id(), purchase.currency(), purchase.key("return"), moreFields);
+                        purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
     }
 
     private static void reportDispute(Purchase purchase, String status) throws InterruptedException {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.fake.FakeProvider;
 import java.time.Duration;
@@ -90,32 +89,6 @@ class ProvidersWordCountsIT {
         purchase.deliver(purchase.lastEvent());
         assertThat(purchase.awaitDecision("after")).isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
-    }
-
-    /** LINE Pay has the setting {@code only-refunder} on the shared stack. */
-    @Test
-    void a_dashboard_refund_on_the_account_ends_the_declaration_that_nobody_else_refunds() {
-        Purchase earlier = Purchase.at("linepay");
-        earlier.fake().refundInDashboard(earlier.id(), 500);
-        earlier.ask("any", 2_000);
-        earlier.awaitDecision("any");
-        assertThat(earlier.payment().text("outside_minor")).isEqualTo("500");
-
-        // Our request for 30.00 is lost, and support refunds 30.00 for another debt of the same customer.
-        Purchase purchase = Purchase.at("linepay");
-        FakeProvider linePay = purchase.fake();
-        linePay.injectFaults(purchase.id(), FakeProvider.Fault.REQUEST_IS_LOST);
-        linePay.onceBeforeNextReply(purchase.id(), () -> linePay.refundInDashboard(purchase.id(), 3_000));
-        purchase.ask("ours", 3_000);
-
-        assertThat(purchase.awaitDecision("ours"))
-                .withFailMessage("the customer got %s of 60.00; %s", amount(purchase.paid()), purchase.summary())
-                .isEqualTo("manual_review");
-        assertThat(providersPage()).contains("only-refunder no longer applies");
-    }
-
-    private static String providersPage() {
-        return RefusalScene.desk().open("/desk/providers").text();
     }
 
     private static Purchase chargedBack() throws InterruptedException {

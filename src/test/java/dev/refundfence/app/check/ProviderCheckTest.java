@@ -10,8 +10,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
-import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -79,47 +77,6 @@ class ProviderCheckTest {
                 .isEqualTo(Stream.of(broken.split(" ")).map(Promise::valueOf).toList());
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "linepay,,",
-        "ecpay,,",
-        "tappay,,",
-        "newebpay,,",
-        "linepay, REFUSES_CREDENTIALS, CREDENTIALS",
-        "ecpay, REFUNDS_A_HUNDREDFOLD, AMOUNTS LOST_REPLY",
-        "tappay, LISTS_NOTHING, DELAY"
-    })
-    void without_keys_the_total_must_rise_by_the_refund(String name, ContractViolation breach, String broken)
-            throws Exception {
-        ProviderType type = InstalledProviders.types().get(name);
-        try (FakeProvider fake = FakeProvider.start(name)) {
-            ProviderSettings usual = new TestAccount(type, fake.address(), fake.settings()).settings();
-            ProviderContract atOnce = usual.contract()
-                    .with(AccountTerms.DEFAULT)
-                    .with(new ProviderContract.LookupPromise(
-                            usual.contract().lookup().ways(), Duration.ZERO, 1, Duration.ZERO, 1));
-            Stream.ofNullable(breach).forEach(fake::violate);
-            fake.capture(fake.paymentId(1), 150_000, "TWD");
-
-            List<Finding> findings = new RefundedTotalCheck(
-                            type.open(new ProviderSettings(
-                                    usual.baseUrl(), usual.account(), atOnce, List.of(), usual.values())),
-                            new ProviderCheck.PaymentUnderTest(name, fake.paymentId(1), null, Duration.ofMinutes(1)),
-                            new Money(150_000, "TWD"),
-                            step -> {})
-                    .run();
-
-            assertThat(with(Verdict.BROKEN, findings))
-                    .isEqualTo(Stream.ofNullable(broken)
-                            .flatMap(all -> Stream.of(all.split(" ")))
-                            .map(Promise::valueOf)
-                            .toList());
-            assertThat(with(Verdict.KEPT, findings).size() == 5)
-                    .as("%s", findings)
-                    .isEqualTo(breach == null);
-        }
-    }
-
     @Test
     void the_prerequisites_name_a_missing_event_type() throws Exception {
         try (var paypal = new FakePayPal()) {
@@ -136,16 +93,16 @@ class ProviderCheckTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"linepay", "ecpay", "tappay", "newebpay"})
-    void the_prerequisites_do_not_hold_for_a_payment_that_is_unknown_or_not_captured(String name) throws Exception {
-        try (var fake = (FakeProviderWithoutKeys) FakeProvider.start(name)) {
-            var account = new TestAccount(InstalledProviders.types().get(name), fake.address(), fake.settings());
-            fake.authorise(fake.paymentId(1), 150_000);
+    @Test
+    void the_prerequisites_do_not_hold_for_a_payment_that_is_unknown_or_not_captured() throws Exception {
+        try (FakeProvider fake = FakeProvider.start("mollie")) {
+            var account = new TestAccount(InstalledProviders.types().get("mollie"), fake.address(), fake.settings());
+            fake.capture(fake.paymentId(1), 10_000, "EUR");
+            fake.showAsUncollected(fake.paymentId(1), "authorized");
 
             assertThat(Stream.of(fake.paymentId(1), fake.paymentId(2))
                             .map(id -> Prerequisites.check(
-                                    account.gateway(), account.readPayment(id, new Money(150_000, "TWD")))))
+                                    account.gateway(), account.readPayment(id, new Money(10_000, "EUR")))))
                     .extracting(Finding::verdict)
                     .containsExactly(Verdict.NOT_CHECKABLE, Verdict.BROKEN);
         }

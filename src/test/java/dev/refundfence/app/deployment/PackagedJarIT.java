@@ -3,7 +3,6 @@ package dev.refundfence.app.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Shop;
@@ -35,7 +34,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Tag("slow")
 class PackagedJarIT {
 
-    private static final List<String> KEYS = List.of("paper-1", "paper-2");
     private static final PaperPlugin PAPER = new PaperPlugin();
 
     @AutoClose
@@ -55,21 +53,33 @@ class PackagedJarIT {
     }
 
     @Test
-    void a_plugins_refunds_are_paid_once_despite_lost_replies_and_one_webhook_returns_them_both() {
+    void provider_without_idempotency_keys_never_gets_a_resend() {
         try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
-            var caller = new IntakeClient(
-                    stack.applicationUrl(), StackCaller.NAME, stack.caller().secret());
-            for (String key : KEYS) {
-                shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
-                caller.post("/v1/refunds", key, IntakeClient.refundBody(key, 1_500, "EUR"));
-            }
-            KEYS.forEach(key -> shop.awaitState(key, "succeeded"));
-            List<ObjectNode> made = PAPER.refunds;
-            assertThat(made).map(refund -> refund.path("payment").asString()).containsExactlyInAnyOrderElementsOf(KEYS);
+            PAPER.loseResponsesFor("lost");
 
-            // Paper's word for a refund whose money came back.
-            made.forEach(refund -> refund.put("state", "torn"));
-            String webhook = "{\"refunds\":" + made + "}";
+            requestPaperRefund(shop, "normal");
+            requestPaperRefund(shop, "lost");
+            shop.awaitState("normal", "succeeded");
+            shop.awaitState("lost", "manual_review");
+
+            assertThat(shop.stateAndReason("lost")).isEqualTo("manual_review outcome_unknown");
+            assertThat(PAPER.refundsOf("normal")).hasSize(1);
+            assertThat(PAPER.refundsOf("lost")).hasSize(1);
+        }
+    }
+
+    @Test
+    void one_plugin_webhook_returns_two_refunds() {
+        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
+            List<String> keys = List.of("paper-1", "paper-2");
+            keys.forEach(key -> requestPaperRefund(shop, key));
+            keys.forEach(key -> shop.awaitState(key, "succeeded"));
+
+            // "torn" is Paper's word for a refund whose money came back.
+            List<ObjectNode> returned = keys.stream()
+                    .map(key -> PAPER.refundsOf(key).getFirst().put("state", "torn"))
+                    .toList();
+            String webhook = "{\"refunds\":" + returned + "}";
             String acknowledgement = RestClient.create(stack.applicationUrl())
                     .post()
                     .uri("/webhooks/paper")
@@ -79,8 +89,14 @@ class PackagedJarIT {
                     .body(String.class);
 
             assertThat(acknowledgement).isEqualTo("received");
-            KEYS.forEach(key -> shop.awaitState(key, "returned"));
+            keys.forEach(key -> shop.awaitState(key, "returned"));
         }
+    }
+
+    /** Registers a payment and requests a refund of it. {@code key} is also the payment's id, here and at Paper. */
+    private static void requestPaperRefund(Shop shop, String key) {
+        shop.register(key, new Payment.ProviderRef("paper", "default", key), new Money(5_000, "EUR"));
+        shop.refunds().request(new NewRefund(key, key, new Money(1_500, "EUR")));
     }
 
     @Test

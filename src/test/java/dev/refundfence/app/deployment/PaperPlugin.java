@@ -12,34 +12,50 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.spi.ToolProvider;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The jar of {@code examples/provider}, and a fake for its provider that carries out every send and loses the reply. */
+/** The jar of {@code examples/provider}, and a fake for its provider that pays every request that it receives. */
 final class PaperPlugin {
 
     static final String WEBHOOK_SECRET = "a secret";
 
-    /** The refunds that were made, in their order. */
-    final List<ObjectNode> refunds = new CopyOnWriteArrayList<>();
+    private final List<ObjectNode> refunds = new CopyOnWriteArrayList<>();
+    private final Set<String> paymentsWithLostResponses = ConcurrentHashMap.newKeySet();
 
     /** Builds the jar in that folder, starts the fake, and adds both to the plan as the provider {@code paper}. */
     StackPlan install(Path folder, StackPlan plan) {
         try {
             HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-            server.createContext("/refunds", this::answer);
+            server.createContext("/refunds", this::refund);
             server.start();
             return plan.with("REFUNDS_PLUGINS", "" + build(folder).getParent())
                     .with(
                             "REFUNDS_PROVIDERS_PAPER_BASE_URL",
                             "http://127.0.0.1:" + server.getAddress().getPort())
                     .with("REFUNDS_PROVIDERS_PAPER_API_KEY", "paper_key")
+                    .with("REFUNDS_PROVIDERS_PAPER_CONTRACT_MAX_IN_FLIGHT", "1s")
+                    .with("REFUNDS_PROVIDERS_PAPER_CONTRACT_UNKNOWN_FOR", "5s")
                     .with("REFUNDS_PROVIDERS_PAPER_WEBHOOK_SECRETS_0", WEBHOOK_SECRET);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The fake pays this payment's refunds, and then closes the connection without a response. */
+    void loseResponsesFor(String payment) {
+        paymentsWithLostResponses.add(payment);
+    }
+
+    /** The refunds that the fake has paid for this payment, as Paper's JSON. */
+    List<ObjectNode> refundsOf(String payment) {
+        return refunds.stream()
+                .filter(refund -> refund.path("payment").asString().equals(payment))
+                .toList();
     }
 
     private static Path build(Path folder) throws IOException {
@@ -64,21 +80,14 @@ final class PaperPlugin {
         }
     }
 
-    private void answer(HttpExchange exchange) throws IOException {
+    private void refund(HttpExchange exchange) throws IOException {
         try (exchange) {
-            if (exchange.getRequestMethod().equals("POST")) {
-                var refund = (ObjectNode) JsonMapper.shared().readTree(exchange.getRequestBody());
-                refunds.add(refund.put("id", "r" + refunds.size()).put("state", "paid"));
+            var refund = (ObjectNode) JsonMapper.shared().readTree(exchange.getRequestBody());
+            refunds.add(refund.put("id", "r" + refunds.size()).put("state", "paid"));
+            if (paymentsWithLostResponses.contains(refund.path("payment").asString())) {
                 return;
             }
-            byte[] body = refunds.stream()
-                    .filter(refund -> exchange.getRequestURI()
-                            .getPath()
-                            .endsWith(refund.path("reference").asString()))
-                    .map(ObjectNode::toString)
-                    .findAny()
-                    .orElseThrow()
-                    .getBytes(StandardCharsets.UTF_8);
+            byte[] body = refund.toString().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
         }

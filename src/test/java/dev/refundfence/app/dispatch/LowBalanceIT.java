@@ -125,19 +125,15 @@ class LowBalanceIT {
     }
 
     @Test
-    void the_same_action_sends_what_paypal_and_ecpay_have_refused() {
-        List<RefusalScene> scenes =
-                List.of(unfunded("paypal", "at-paypal", 3_000), unfunded("ecpay", "at-ecpay", 3_000));
-        assertThat(scenes).extracting(RefusalScene::awaitDecision).containsOnly(WAITS);
+    void the_same_action_sends_what_paypal_has_refused() {
+        RefusalScene scene = unfunded("paypal", "at-paypal", 3_000);
+        assertThat(scene.awaitDecision()).isEqualTo(WAITS);
 
-        for (RefusalScene scene : scenes) {
-            scene.fake().topUp(scene.id());
-            toppedUp(scene.provider());
-        }
-        for (RefusalScene scene : scenes) {
-            SHOP.awaitState(scene.name(), "succeeded");
-            assertThat(scene.moved()).containsExactly(3_000L);
-        }
+        scene.fake().topUp(scene.id());
+        toppedUp(scene.provider());
+
+        SHOP.awaitState(scene.name(), "succeeded");
+        assertThat(scene.moved()).containsExactly(3_000L);
     }
 
     private static RefusalScene unfunded(String provider, String name, long minor) {

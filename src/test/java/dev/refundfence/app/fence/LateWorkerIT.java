@@ -67,7 +67,7 @@ class LateWorkerIT {
         Held held = claimed();
         var begun =
                 (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
-        ProviderGateway.ProviderResult reply = ledger.send(begun.send(), begun.sending());
+        ProviderGateway.ProviderResult reply = ledger.send(begun.send());
 
         forceTakeoverAndAwaitSuccess(held);
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());

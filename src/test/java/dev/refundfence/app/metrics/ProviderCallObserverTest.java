@@ -77,7 +77,7 @@ class ProviderCallObserverTest {
 
     @Test
     void call_is_timed_once_although_one_method_calls_another() {
-        assertThat(gateway.send(null, null).outcome()).isEqualTo(new Succeeded("pr-1"));
+        assertThat(gateway.send(null).outcome()).isEqualTo(new Succeeded("pr-1"));
         gateway.find("pr-1", new PaymentQuery("ledger", "default", "pay-1", new Money(1, "EUR"), null, null));
         gateway.readPayment(null, List::of);
 

@@ -17,7 +17,6 @@ import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -121,8 +120,7 @@ public final class RefundScene {
         var outflows = new OutflowCalls(
                 new OutflowLookUps(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
-                new Providers(Map.of()),
-                new ProviderControls(transactions));
+                new Providers(Map.of()));
         return new Dispatcher(admissions, balances, outflows, client, new TaskWatch(System::nanoTime));
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** A refund does not depend on what a provider gives only for some payments: PayPal's order, and the gwsr in ECPay's record. */
+/** A refund does not depend on what a provider gives only for some payments, such as PayPal's order. */
 @EndToEndTest
 @Tag("slow")
 class OptionalProviderDataIT {
@@ -132,22 +132,6 @@ class OptionalProviderDataIT {
         SHOP.awaitState(refund, "succeeded");
         assertThat(lookUpNotes(refund)).singleElement().asString().contains("the capture has no order");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(3_000L);
-    }
-
-    @Test
-    void an_ecpay_order_whose_record_has_no_gwsr_is_refunded() {
-        FakeProvider ecpay = SharedStack.OTHERS.get("ecpay");
-        String id = ecpay.paymentId(PAYMENTS.incrementAndGet());
-        ecpay.capture(id, 100_000, "TWD");
-        SHOP.register(
-                "no-gwsr",
-                new Payment.ProviderRef("ecpay", ecpay.settings().get("account"), id),
-                new Money(100_000, "TWD"));
-
-        SHOP.refunds().request(new NewRefund("no-gwsr", "no-gwsr", new Money(30_000, "TWD")));
-
-        SHOP.awaitState("no-gwsr", "succeeded");
-        assertThat(ecpay.paidOrPendingAmounts(id)).containsExactly(30_000L);
     }
 
     /** A payment of 90.00 EUR without an order, registered under PayPal's id. */

@@ -113,7 +113,7 @@ class RefusalReasonsIT {
                         .status())
                 .isEqualTo(201);
 
-        new RefusalScene(SHOP, "adyen", "right-reference", right, 8_000, "EUR").deliverEvent(1);
+        new RefusalScene(SHOP, "adyen", "right-reference", right, 8_000).deliverEvent(1);
         SHOP.awaitState("right-reference", "succeeded");
         assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
         assertThat(scene.moved()).isEmpty();

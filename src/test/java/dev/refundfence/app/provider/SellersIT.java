@@ -67,7 +67,7 @@ class SellersIT {
         STRIPE.captureDirectCharge("acct_broke", "pi_unregistered", 4_500, "EUR", 0);
         STRIPE.refundInDashboard("pi_unregistered", 100);
         STRIPE.emptySellerBalance("acct_broke");
-        var scene = new RefusalScene(SHOP, "stripe", "broke", "pi_broke", 4_500, "EUR");
+        var scene = new RefusalScene(SHOP, "stripe", "broke", "pi_broke", 4_500);
 
         assertThat(lookUp("")).contains("needs its seller");
         assertThat(lookUp("acct_broke")).contains("The payment is now registered", "Seller acct_broke");

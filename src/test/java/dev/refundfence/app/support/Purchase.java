@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  *
  * @param id the payment's id, both at the provider and in the shop
  */
-public record Purchase(String provider, String id, String currency) {
+public record Purchase(String provider, String id) {
     public static final String CALLER = "rules";
 
     private static final Stack STACK = SharedStack.STACK;
@@ -36,9 +36,8 @@ public record Purchase(String provider, String id, String currency) {
 
     /** Captures 100.00. */
     public static Purchase unregisteredAt(String provider) {
-        String currency = provider.equals("linepay") ? "TWD" : "EUR";
-        var purchase = new Purchase(provider, fake(provider).paymentId(PAYMENTS.incrementAndGet()), currency);
-        purchase.fake().capture(purchase.id, 10_000, currency);
+        var purchase = new Purchase(provider, fake(provider).paymentId(PAYMENTS.incrementAndGet()));
+        purchase.fake().capture(purchase.id, 10_000, "EUR");
         return purchase;
     }
 
@@ -46,9 +45,9 @@ public record Purchase(String provider, String id, String currency) {
     public static Purchase at(String provider) {
         Purchase purchase = unregisteredAt(provider);
         String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"%s"}""";
+                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR"}""";
         Response registered =
-                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id, purchase.currency));
+                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id));
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
         return purchase;
     }
@@ -109,7 +108,7 @@ public record Purchase(String provider, String id, String currency) {
     }
 
     public Response request(String refund, long minor) {
-        return SHOP.post("/v1/refunds", key(refund), IntakeClient.refundBody(id, minor, currency));
+        return SHOP.post("/v1/refunds", key(refund), IntakeClient.refundBody(id, minor, "EUR"));
     }
 
     /** Requests a refund, which must be accepted. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A payment at one of the shared stack's fake providers, and its one refund, which has the same name and the whole amount. */
-public record RefusalScene(Shop shop, String provider, String name, String id, long minor, String currency) {
+public record RefusalScene(Shop shop, String provider, String name, String id, long minor) {
 
     public static final String CALLER = "refusals";
 
@@ -28,12 +28,11 @@ public record RefusalScene(Shop shop, String provider, String name, String id, l
     /** Captures and registers the payment. */
     public static RefusalScene at(Shop shop, String provider, String name, long minor) {
         FakeProvider fake = fake(provider);
-        String currency = provider.equals("ecpay") ? "TWD" : "EUR";
-        var scene = new RefusalScene(shop, provider, name, fake.paymentId(PAYMENTS.incrementAndGet()), minor, currency);
-        fake.capture(scene.id, minor, currency);
+        var scene = new RefusalScene(shop, provider, name, fake.paymentId(PAYMENTS.incrementAndGet()), minor);
+        fake.capture(scene.id, minor, "EUR");
         String body = """
-            {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"%s"}""";
-        assertThat(CLIENT.put("/v1/payments/" + name, body.formatted(provider, scene.id, minor, currency))
+            {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}""";
+        assertThat(CLIENT.put("/v1/payments/" + name, body.formatted(provider, scene.id, minor))
                         .status())
                 .isEqualTo(201);
         return scene;
@@ -56,7 +55,7 @@ public record RefusalScene(Shop shop, String provider, String name, String id, l
     }
 
     public void ask() {
-        assertThat(CLIENT.post("/v1/refunds", name, IntakeClient.refundBody(name, minor, currency))
+        assertThat(CLIENT.post("/v1/refunds", name, IntakeClient.refundBody(name, minor, "EUR"))
                         .status())
                 .isEqualTo(201);
     }

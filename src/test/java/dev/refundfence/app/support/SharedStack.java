@@ -63,14 +63,10 @@ public final class SharedStack {
     static {
         Map<String, String> others = new HashMap<>();
         try {
-            for (String name : List.of("adyen", "paypal", "mollie", "ecpay", "linepay")) {
+            for (String name : List.of("adyen", "paypal", "mollie")) {
                 OTHERS.put(name, FakeProvider.start(name));
                 others.putAll(OTHERS.get(name).environment(name));
             }
-            // Else a lost reply would reach a person only after an hour.
-            others.put("REFUNDS_PROVIDERS_ECPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
-            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_MAX_IN_FLIGHT", "1s");
-            others.put("REFUNDS_PROVIDERS_LINEPAY_CONTRACT_ONLY_REFUNDER", "true");
             for (String name : List.of("STRIPE", "ADYEN", "PAYPAL", "MOLLIE")) {
                 others.put("REFUNDS_PROVIDERS_" + name + "_SEND_REASON", "true");
                 others.put("REFUNDS_PROVIDERS_" + name + "_ORDER_NUMBER_FROM", "metadata.order");

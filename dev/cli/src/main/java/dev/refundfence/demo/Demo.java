@@ -83,7 +83,7 @@ final class Demo implements Callable<Integer> {
             names = "--provider",
             paramLabel = "NAME",
             description =
-                    "In place of the ledger, our fake for stripe, adyen, paypal, mollie, linepay, ecpay, tappay or newebpay. No account is needed.")
+                    "In place of the ledger, our fake for stripe, adyen, paypal or mollie. No account is needed.")
     private String provider = LEDGER;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")
@@ -193,13 +193,9 @@ final class Demo implements Callable<Integer> {
         if (fake != null) {
             out.println(
                     "the provider is our own fake for " + provider + ", and the contract's waits are cut to seconds");
-            if (!fake.hasIdempotencyKeys()) {
-                out.println(
-                        "only-refunder is on; without it a person would decide each partial refund whose reply is lost");
-            }
             fake.sendWebhooksTo(stack);
             List<ShopPayment> taken = fake.convertPayments(payments);
-            return new FaultDemo(stack, fake, !noKill, out).run(fake.convertRequests(requests, taken), taken);
+            return new FaultDemo(stack, fake, !noKill, out).run(DemoFakeProvider.inEuros(requests), taken);
         }
         DemoLedger ledger =
                 new DemoLedger(stack.ledger().url(), new Signer(LEDGER_CALLER, SigningSecret.of(stack.ledgerSecret())));

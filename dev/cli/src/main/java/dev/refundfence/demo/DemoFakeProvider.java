@@ -6,7 +6,6 @@ import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
 
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -15,12 +14,9 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,8 +49,6 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         }
     }
 
-    private static final long CENTS_PER_DOLLAR = 100;
-
     private final String name;
     private final FakeProvider fake;
     private List<Fault> faults = List.of();
@@ -70,10 +64,7 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
     /** Configures the demo's application for this fake, with waiting times cut from minutes and hours to seconds. */
     StackPlan addSettingsTo(StackPlan plan) {
         String contract = "REFUNDS_PROVIDERS_" + name.toUpperCase(Locale.ROOT) + "_CONTRACT_";
-        // ONLY_REFUNDER declares that nobody else refunds at the provider. The application may then take a rise of the
-        // provider's refunded total for a payment as proof that its own refund was paid.
-        return (hasIdempotencyKeys() ? plan : plan.with(contract + "ONLY_REFUNDER", "true"))
-                .with(fake.environment(name))
+        return plan.with(fake.environment(name))
                 // The fault "hide" makes one look-up miss a paid refund, so the application may resend only after two
                 // "not found" answers.
                 .with(contract + "NOT_FOUND_TIMES", "2")
@@ -88,61 +79,23 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         fake.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/" + name));
     }
 
-    /** Converts the example payments for this provider: all in euros, or in whole Taiwan dollars if it has no idempotency keys. */
+    /** Converts the example payments for this provider: all in euros. */
     List<ShopPayment> convertPayments(List<ShopPayment> examples) {
         return IntStream.range(0, examples.size())
                 .mapToObj(number -> new ShopPayment(
                         examples.get(number).paymentId(),
                         name,
                         fake.paymentId(number),
-                        hasIdempotencyKeys()
-                                ? examples.get(number).capturedMinor()
-                                : inTaiwanDollars(
-                                        examples.get(number).capturedMinor(),
-                                        examples.get(number).currency()),
-                        hasIdempotencyKeys() ? "EUR" : "TWD"))
+                        examples.get(number).capturedMinor(),
+                        "EUR"))
                 .toList();
-    }
-
-    /**
-     * Converts the example refunds to match {@code payments}. NewebPay refunds only in full, so there each payment gets one full refund.
-     */
-    List<RefundRequest> convertRequests(List<RefundRequest> examples, List<ShopPayment> payments) {
-        if (hasIdempotencyKeys()) {
-            return inEuros(examples);
-        }
-        Map<String, Long> captured =
-                payments.stream().collect(Collectors.toMap(ShopPayment::paymentId, ShopPayment::capturedMinor));
-        boolean onlyFullRefunds = name.equals("newebpay");
-        Set<String> refunded = new HashSet<>();
-        return examples.stream()
-                .filter(request -> refunded.add(request.paymentId()) || !onlyFullRefunds)
-                .map(request -> RefundRequest.of(
-                        request.caller(),
-                        request.operationKey(),
-                        request.paymentId(),
-                        onlyFullRefunds
-                                ? Objects.requireNonNull(captured.get(request.paymentId()))
-                                : inTaiwanDollars(request.amountMinor(), request.currency()),
-                        "TWD"))
-                .toList();
-    }
-
-    /** Makes an amount of whole Taiwan dollars (in minor units) by counting each cent as a dollar: 42.37 EUR becomes 4,237.00 TWD. */
-    private static long inTaiwanDollars(long minor, String currency) {
-        return currency.equals("TWD") ? minor : minor * CENTS_PER_DOLLAR;
-    }
-
-    @Override
-    public boolean hasIdempotencyKeys() {
-        return !(fake instanceof FakeProviderWithoutKeys);
     }
 
     /**
      * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie refuses
      * the second of two equal refunds for an hour.
      */
-    private static List<RefundRequest> inEuros(List<RefundRequest> examples) {
+    static List<RefundRequest> inEuros(List<RefundRequest> examples) {
         Map<List<Object>, Long> timesSeen = new HashMap<>();
         List<RefundRequest> requests = new ArrayList<>();
         for (RefundRequest request : examples) {

@@ -1,23 +1,18 @@
 package dev.refundfence.demo;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
 import dev.refundfence.workflow.contract.RefundRequest;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
-import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
 /**
@@ -63,70 +58,6 @@ final class DemoOperators {
     /** Resolves every open review by telling the application to ask the provider again for the refund's outcome. */
     void resolveByNewLookUp() {
         openReviews().forEach(this::resolveByNewLookUp);
-    }
-
-    private record Refund(String payment_id, long amount_minor, String currency) {}
-
-    private record Evidence(@Nullable String provider_refund_id) {}
-
-    private record RefundDetails(Refund refund, List<Evidence> evidence) {}
-
-    private record ResolutionResponse(long id, String status) {}
-
-    /**
-     * Decides each open manual review at a provider without idempotency keys, where the application cannot tell whether it had sent a
-     * refund before it was killed. Nobody else refunds in the demo, so if the review's evidence shows that the provider has refunded more
-     * of the payment than before, the refund is recorded as paid. Otherwise it is closed as unpaid.
-     *
-     * @return for each refund that was closed as unpaid, a request to replace it under a new operation key
-     */
-    List<RefundRequest> decideByRefundedTotal() {
-        List<RefundRequest> replacements = new ArrayList<>();
-        for (Review review : openReviews()) {
-            RefundDetails details = Objects.requireNonNull(proposer.get()
-                    .uri("/refunds/{caller}/{key}", review.caller(), review.operation_key())
-                    .retrieve()
-                    .body(RefundDetails.class));
-            Refund refund = details.refund();
-            String providerRefundId = details.evidence().isEmpty()
-                    ? null
-                    : details.evidence().getLast().provider_refund_id();
-            try {
-                proposeAndApprove(review, providerRefundId, new Money(refund.amount_minor(), refund.currency()));
-            } catch (HttpClientErrorException.Conflict tooEarly) {
-                resolveByNewLookUp(review);
-                continue;
-            }
-            if (providerRefundId == null) {
-                replacements.add(RefundRequest.of(
-                        review.caller(),
-                        review.operation_key() + "-again",
-                        refund.payment_id(),
-                        refund.amount_minor(),
-                        refund.currency()));
-            }
-        }
-        return replacements;
-    }
-
-    private void proposeAndApprove(Review review, @Nullable String providerRefundId, Money amount) {
-        Map<String, String> body = new HashMap<>(Map.of(
-                "resolution",
-                providerRefundId == null ? "confirm_nothing_moved" : "confirm_succeeded",
-                "evidence",
-                "the provider's dashboard",
-                "reason",
-                providerRefundId == null ? "it shows no such refund" : "the refund came from our system"));
-        if (providerRefundId != null) {
-            body.put("provider_refund_id", providerRefundId);
-        }
-        ResolutionResponse proposed =
-                Objects.requireNonNull(proposeResolution(review, body).body(ResolutionResponse.class));
-        if (!proposed.status().equals("applied")) {
-            String effect = (providerRefundId == null ? "release " : "book ") + amount;
-            post(approver, "/resolutions/{id}/approve", Map.of("effect", effect), proposed.id())
-                    .toBodilessEntity();
-        }
     }
 
     /**

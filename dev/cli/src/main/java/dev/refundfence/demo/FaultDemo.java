@@ -43,9 +43,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         return run(
                 requests,
                 shopPayments,
-                payments -> provider.hasIdempotencyKeys()
-                        ? FaultScenario.forProviderWithKeys(requests, payments, provider.hasLookUp())
-                        : FaultScenario.forProviderWithoutKeys());
+                payments -> FaultScenario.all(requests, payments, provider.hasLookUp()));
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
@@ -179,11 +177,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 if (Report.countUnfinished(states) == 0 && tables.countAttemptedThenFailedOrReturned() >= returned) {
                     return;
                 }
-                if (provider.hasIdempotencyKeys()) {
-                    operators.resolveByNewLookUp();
-                } else {
-                    requestReplacements(operators.decideByRefundedTotal());
-                }
+                operators.resolveByNewLookUp();
                 // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
                 // ("invalid history builder state"). Restarting the workflows gets them going again.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
@@ -193,15 +187,6 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
-        }
-    }
-
-    private void requestReplacements(List<RefundRequest> replacements) {
-        if (!replacements.isEmpty()) {
-            replacements.forEach(request ->
-                    out.println("a request never left, and operators have ended its refund; the shop asks again: "
-                            + request.operationKey()));
-            submit(replacements, () -> {});
         }
     }
 

@@ -28,8 +28,8 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
         this(List.of(fault), description);
     }
 
-    /** The scenarios for a provider with idempotency keys. Some hit every n-th request; the others each hit one of {@code payments}. */
-    static List<FaultScenario> forProviderWithKeys(
+    /** The demo's scenarios. Some hit every n-th request; the others each hit one of {@code payments}. */
+    static List<FaultScenario> all(
             List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved"),
@@ -46,15 +46,6 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
                         .filter(scenario ->
                                 !"hide".equals(scenario.faults().getFirst().get("do")))
                         .toList();
-    }
-
-    /** The scenarios for a provider without idempotency keys, which can only be asked how much of a payment is refunded in total. */
-    static List<FaultScenario> forProviderWithoutKeys() {
-        return List.of(
-                new FaultScenario(Map.of("do", "cut_reply", "every", 5), "replies cut after the money moved"),
-                new FaultScenario(
-                        Map.of("do", "delay_after", "ms", LATE_REPLY_MILLIS, "every", 17),
-                        "answers that came too late"));
     }
 
     private static List<FaultScenario> oneTimeScenarios(List<String> debits) {

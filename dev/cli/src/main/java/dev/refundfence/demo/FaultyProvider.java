@@ -15,10 +15,6 @@ interface FaultyProvider {
         return true;
     }
 
-    default boolean hasIdempotencyKeys() {
-        return true;
-    }
-
     /** Makes the provider fail as these scenarios say, in place of any earlier ones. */
     void setFaultScenarios(List<FaultScenario> scenarios);
 

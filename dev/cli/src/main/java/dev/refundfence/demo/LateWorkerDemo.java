@@ -92,7 +92,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }
-        ProviderGateway.ProviderResult sent = provider.send(begun.send(), begun.sending());
+        ProviderGateway.ProviderResult sent = provider.send(begun.send());
         owner.execute("UNLOCK TABLES");
         out.printf(
                 "  Worker A claims a refund of %s as attempt %s, and sends it. The ledger pays.%n",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.fake.FakeProvider;
-import dev.refundfence.fake.FakeProviderWithoutKeys;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
 import dev.refundfence.workflow.contract.RefundRequest;
@@ -38,14 +37,14 @@ class FakeProviderDemoIT {
     static Stream<String> providers() {
         String from = System.getProperty("providers.from");
         if (from != null) {
-            assertThat(FakeProvider.PROVIDERS_WITH_KEYS).as("providers.from").contains(from);
+            assertThat(FakeProvider.PROVIDERS).as("providers.from").contains(from);
         }
         long first = from == null
                 ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7
-                : FakeProvider.PROVIDERS_WITH_KEYS.indexOf(from);
-        return IntStream.range(0, Integer.getInteger("providers.count", FakeProvider.PROVIDERS_WITH_KEYS.size()))
-                .mapToObj(index -> FakeProvider.PROVIDERS_WITH_KEYS.get(
-                        Math.floorMod(first + index, FakeProvider.PROVIDERS_WITH_KEYS.size())));
+                : FakeProvider.PROVIDERS.indexOf(from);
+        return IntStream.range(0, Integer.getInteger("providers.count", FakeProvider.PROVIDERS.size()))
+                .mapToObj(index -> FakeProvider.PROVIDERS.get(
+                        Math.floorMod(first + index, FakeProvider.PROVIDERS.size())));
     }
 
     @ParameterizedTest
@@ -69,28 +68,6 @@ class FakeProviderDemoIT {
                 .containsPattern("1 +answer with a wrong amount")
                 .containsPattern("1 +refund whose money came back")
                 .containsPattern("1 +reply cut, and the money back at once");
-    }
-
-    static Stream<String> providersWithoutKeys() {
-        return providers()
-                .map(name -> FakeProviderWithoutKeys.PROVIDERS.get(FakeProvider.PROVIDERS_WITH_KEYS.indexOf(name)));
-    }
-
-    @ParameterizedTest
-    @MethodSource("providersWithoutKeys")
-    @Timeout(600)
-    void the_demo_agrees_with_a_provider_without_keys(String provider) throws Exception {
-        var said = new ByteArrayOutputStream();
-
-        boolean clean = CommandLine.populateCommand(new Demo(), "--provider", provider)
-                .run(new PrintStream(said, true, StandardCharsets.UTF_8), false);
-
-        String text = said.toString(StandardCharsets.UTF_8);
-        System.out.println(text);
-        assertThat(clean).as(text).isTrue();
-        assertThat(text)
-                .containsPattern("[1-9]\\d* +replies cut after the money moved")
-                .containsPattern("1 +kill of the application");
     }
 
     /** Only Adyen, which has nothing else, sends webhooks here. */

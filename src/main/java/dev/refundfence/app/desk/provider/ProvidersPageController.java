@@ -19,7 +19,6 @@ import dev.refundfence.engine.report.BacklogCounts.HourlyCalls;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.review.rules.Proposal;
-import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -85,8 +84,6 @@ public class ProvidersPageController {
      * @param oldestAge how long ago we accepted the oldest of those refunds
      * @param lowBalances the refunds that wait for a top-up, by currency
      * @param silentDisputes the payments with an open dispute about which the provider has long reported nothing
-     * @param refundedOutside a payment that somebody else has refunded, although the setting {@code only-refunder} says that only we make
-     *     refunds; null if there is none
      */
     record ProviderCard(
             ProviderControl control,
@@ -97,8 +94,7 @@ public class ProvidersPageController {
             Duration oldestAge,
             long inReview,
             List<LowBalance> lowBalances,
-            List<PaymentQueries.FlaggedPayment> silentDisputes,
-            PaymentQueries.@Nullable FlaggedPayment refundedOutside) {}
+            List<PaymentQueries.FlaggedPayment> silentDisputes) {}
 
     @GetMapping("/desk/providers")
     @PreAuthorize("hasRole('VIEWER')")
@@ -128,7 +124,6 @@ public class ProvidersPageController {
 
     private ProviderCard card(String name, Backlog now, List<HourlyCalls> calls, List<LowBalance> shortfalls) {
         ProviderControl control = controls.get(name);
-        ProviderGateway gateway = providers.find(name);
         Map<Boolean, List<Backlog.JobCount>> byReview = now.jobs().stream()
                 .filter(jobs -> jobs.provider().equals(name))
                 .collect(Collectors.groupingBy(jobs -> jobs.state() == RefundState.MANUAL_REVIEW));
@@ -147,11 +142,7 @@ public class ProvidersPageController {
                         .mapToLong(Backlog.JobCount::count)
                         .sum(),
                 shortfalls.stream().filter(low -> low.provider().equals(name)).toList(),
-                payments.openDisputesWithoutRecentReport(name, SILENT_DISPUTE_AGE),
-                gateway == null
-                        ? null
-                        : payments.onlyRefunderViolation(
-                                name, gateway.account(), gateway.contract().account()));
+                payments.openDisputesWithoutRecentReport(name, SILENT_DISPUTE_AGE));
     }
 
     @PostMapping("/desk/providers/pause")

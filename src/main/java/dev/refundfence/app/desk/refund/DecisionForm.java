@@ -67,19 +67,12 @@ public record DecisionForm(
 
     /**
      * The form as it is first shown. The id and the amount of a booking are those of {@link RefundViewModel#provenPayout}, which the page
-     * shows. A provider without idempotency keys shows only a payment's refunded total: a refund in review there gets the amount that we
-     * sent, unless the total is still pending.
+     * shows.
      */
     public static DecisionForm prefilledFor(RefundViewModel view) {
         String currency = view.refund().currency();
         Outflow payout = view.provenPayout();
-        if (payout != null && payout.amount() != null) {
-            return booking(payout.reference(), payout.amount(), currency);
-        }
-        TotalsAroundSend totals = view.totalsAroundSend();
-        return totals == null || totals.isUnsettled() || !view.isInReview()
-                ? EMPTY
-                : booking(totals.bookingId(), new Money(totals.sentMinor(), currency), currency);
+        return payout == null || payout.amount() == null ? EMPTY : booking(payout.reference(), payout.amount(), currency);
     }
 
     private static DecisionForm booking(String providerRefundId, Money paid, String requestedCurrency) {

@@ -24,7 +24,6 @@ public enum MoneyStatus implements LowerCaseEnum {
     DELAYED("busy", "next.retry"),
     PAUSED("warn", "next.resume"),
     AWAITING_CAPTURE("busy", "next.wait"),
-    AWAITING_OTHER_REFUND("busy", "next.wait"),
     AWAITING_APPROVAL("warn", "advice.held_approval"),
     AWAITING_FUNDS("warn", "advice.insufficient_balance"),
     CANCELLING("", "next.wait"),
@@ -150,7 +149,6 @@ public enum MoneyStatus implements LowerCaseEnum {
             return switch (LowerCaseEnum.parse(HoldReason.class, hold)) {
                 case APPROVAL -> AWAITING_APPROVAL;
                 case DISPUTED -> DISPUTED;
-                case TURN -> AWAITING_OTHER_REFUND;
                 case WEBHOOK_GAP -> DELAYED;
             };
         }
@@ -160,13 +158,12 @@ public enum MoneyStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the other two
-            // waits are routine.
-            case PAUSED, DAILY_BATCH, PAYMENT_UNREAD -> SCHEDULED;
+            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the wait for
+            // a payment read is routine.
+            case PAUSED, PAYMENT_UNREAD -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;
             case NOT_CAPTURED -> AWAITING_CAPTURE;
-            case TURN_TAKEN, OTHER_REFUND_PENDING -> AWAITING_OTHER_REFUND;
             default -> DELAYED;
         };
     }

@@ -38,9 +38,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
                 : view.standing().offered().stream().map(Choice::resolution).toList();
         Map<Message, List<Resolution>> impossible = new LinkedHashMap<>();
         for (Choice choice : view.standing().choices()) {
-            // The card with the provider's totals says why such a refund is never sent again.
-            boolean isExplained = choice.resolution() == SEND_AGAIN && view.totalsAroundSend() != null;
-            if (choice.obstacle() != null && !isExplained) {
+            if (choice.obstacle() != null) {
                 Message why = Message.refusal(ReviewService.toProblem(choice.obstacle()), user);
                 impossible.computeIfAbsent(why, any -> new ArrayList<>()).add(choice.resolution());
             }
@@ -53,14 +51,13 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case OUTCOME_UNKNOWN -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
-            case DECLINED_AFTER_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP, DIFFERENCE_UNCLEAR ->
+            case DECLINED_AFTER_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP ->
                 List.of(CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
-            case PROVIDER_UNREACHABLE, INTERNAL_ERROR, TOTAL_DIFFERS -> List.of(SEND_AGAIN);
+            case PROVIDER_UNREACHABLE, INTERNAL_ERROR -> List.of(SEND_AGAIN);
             case PAYMENT_DISPUTED,
                     NOT_CAPTURED,
                     CAPTURED_LESS,
-                    CAPTURED_MORE,
                     PAYMENT_UNSUPPORTED,
                     INSUFFICIENT_BALANCE,
                     SELLER_BALANCE_LOW,

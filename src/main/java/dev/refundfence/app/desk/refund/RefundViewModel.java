@@ -195,10 +195,9 @@ public record RefundViewModel(
     /**
      * The one payout that the provider itself has confirmed for this refund, as paid or pending; null if there is none, or if more money
      * counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
-     * Also null during a review that rests on {@link #totalsAroundSend}, because a total proves no single payout.
      */
     public @Nullable Outflow provenPayout() {
-        return unreversedOutflows(OutflowKind.REFUND).count() != 1 || (isInReview() && totalsAroundSend() != null)
+        return unreversedOutflows(OutflowKind.REFUND).count() != 1
                 ? null
                 : uncontradictedConfirmedPayouts()
                         .filter(own -> own.status().proven() != null)
@@ -219,7 +218,7 @@ public record RefundViewModel(
     public boolean continuesOnPaymentPage() {
         return waitsForCase()
                 || awaitsConfirmationOfOtherMoney()
-                || isInReviewFor(ReviewReason.TOTAL_DIFFERS, ReviewReason.TRANSFER_UNAPPROVED);
+                || isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED);
     }
 
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
@@ -266,15 +265,6 @@ public record RefundViewModel(
         return inboxItem != null
                 && proposal() == null
                 && inboxItem.reason().equals(stored.reason().word());
-    }
-
-    /**
-     * The payment's refunded total at the provider, before and after we sent this refund. Null unless the provider has no idempotency keys,
-     * and the refund was sent and is still open or was looked up afterwards.
-     */
-    public @Nullable TotalsAroundSend totalsAroundSend() {
-        TotalsAroundSend totals = TotalsAroundSend.of(details);
-        return totals == null || (totals.newest() == null && state().isClosed()) ? null : totals;
     }
 
     public boolean isInReview() {
@@ -329,13 +319,8 @@ public record RefundViewModel(
         if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) {
             return false;
         }
-        // A provider without idempotency keys reports "pending" for the whole payment, even for somebody else's refund.
-        // So a "pending" reply counts only if the provider gave this refund an id, or answered our send itself with
-        // "pending".
-        boolean isOurs =
-                refund().providerRefundId() != null || sends().anyMatch(send -> "pending".equals(send.outcome()));
         return uncontradictedConfirmedPayouts().anyMatch(Outflow::isPending)
-                || (isOurs && latestProofIfPending().isPresent());
+                || latestProofIfPending().isPresent();
     }
 
     /** Null unless the provider's newest reply says that it waits for the customer's bank details. */
@@ -412,33 +397,20 @@ public record RefundViewModel(
 
     /** Whether the provider's last answer disagrees with this decision, whatever its details are. */
     public boolean providerSpeaksAgainst(Resolution resolution) {
-        TotalsAroundSend totals = totalsUnderReview();
         Observation report = providerReport();
         return switch (resolution) {
-            case CONFIRM_SUCCEEDED ->
-                totals == null ? report == null : !totals.mayIncludeOurRefund() || totals.isUnsettled();
+            case CONFIRM_SUCCEEDED -> report == null;
             case CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY, SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
-                totals == null
-                        ? report != null && !List.of("failed", "declined").contains(report.outcome())
-                        : totals.mayIncludeOurRefund() || totals.isUnsettled();
+                report != null && !List.of("failed", "declined").contains(report.outcome());
             default -> false;
         };
     }
 
     private boolean booksWhatWasReported(ResolutionRow booking) {
-        TotalsAroundSend totals = totalsUnderReview();
-        if (totals != null) {
-            return hasAmount(booking, totals.sentMinor(), refund().currency());
-        }
         Observation report = providerReport();
         return report != null
                 && Objects.equals(booking.providerRefundId(), report.providerRefundId())
                 && hasAmount(booking, report.amountMinor(), report.currency());
-    }
-
-    private @Nullable TotalsAroundSend totalsUnderReview() {
-        TotalsAroundSend totals = totalsAroundSend();
-        return totals != null && totals.newest() != null && isInReview() ? totals : null;
     }
 
     private static boolean hasAmount(ResolutionRow proposal, @Nullable Long minor, @Nullable String currency) {

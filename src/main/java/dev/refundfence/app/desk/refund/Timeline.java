@@ -4,7 +4,6 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
-import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.refund.RefundViewModel.Background;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -128,16 +127,11 @@ public final class Timeline {
         if (called == null) {
             return;
         }
-        Long refundedBefore = claim.kind().equals("send") ? claim.refundedMinor() : null;
         add(
                 called,
                 "",
                 message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
-                refundedBefore == null
-                        ? null
-                        : message(
-                                "timeline.baseline",
-                                user.money(refundedBefore, details.refund().currency())));
+                null);
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
@@ -150,12 +144,7 @@ public final class Timeline {
     }
 
     private void addObservation(Observation seen, boolean withPayload) {
-        Long total = refundedTotalInReply(seen);
-        String outcome = total != null && Messages.exists("total." + seen.outcome())
-                ? message(
-                        "total." + seen.outcome(),
-                        user.money(total, details.refund().currency()))
-                : message("outcome." + seen.outcome());
+        String outcome = message("outcome." + seen.outcome());
         String title = switch (seen.kind()) {
             case "event" -> message("timeline.message", provider, outcome);
             case "settlement" -> message("timeline.in_file", outcome);
@@ -171,9 +160,7 @@ public final class Timeline {
                 ? user.money(seen.amountMinor(), seen.currency())
                 : null;
 
-        // If the provider answered with the payment's refunded total, the title shows that, and the refund id may be
-        // our own placeholder. So the detail stays empty.
-        String detail = total == null ? join(" · ", amount, seen.providerRefundId()) : "";
+        String detail = join(" · ", amount, seen.providerRefundId());
         String payload = withPayload ? StringUtils.truncate(seen.payload(), MAX_PAYLOAD_LENGTH) : null;
         String explanation = Objects.requireNonNullElse(seen.reason(), "");
         events.add(new Event(seen.receivedAt(), tone, title, detail, explanation, join("\n", seen.detail(), payload)));
@@ -181,18 +168,6 @@ public final class Timeline {
 
     private static String join(String separator, @Nullable String first, @Nullable String second) {
         return Stream.of(first, second).filter(StringUtils::hasLength).collect(Collectors.joining(separator));
-    }
-
-    /**
-     * The payment's refunded total in minor units, if {@code seen} answers a status check at a provider without idempotency keys.
-     * Otherwise null.
-     */
-    private @Nullable Long refundedTotalInReply(Observation seen) {
-        return details.claims().stream()
-                .filter(claim -> !claim.kind().equals("send") && Objects.equals(seen.attempt(), claim.attempt()))
-                .flatMap(claim -> Stream.ofNullable(claim.refundedMinor()))
-                .findAny()
-                .orElse(null);
     }
 
     private void addOtherPayoutIfAfterRequest(Outflow outflow) {

@@ -57,7 +57,6 @@ public final class BulkForms {
 
     private static final Set<String> CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
-            ReviewReason.DIFFERENCE_UNCLEAR.word(),
             ReviewReason.AMBIGUOUS_LOOKUP.word(),
             ReviewReason.PENDING_TOO_LONG.word());
 

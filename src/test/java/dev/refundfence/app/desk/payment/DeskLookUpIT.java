@@ -9,7 +9,6 @@ import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import java.time.Duration;
 import java.time.Instant;
@@ -104,20 +103,6 @@ class DeskLookUpIT {
 
         ann.open("/desk/new-refund/provider").type(ID, "pi_lookuplost");
         assertThat(submit(CALLER, "")).contains("now registered", "Payment pi_lookuplost", "Lost in disputes €50.00");
-    }
-
-    @Test
-    void an_update_does_not_hide_that_a_payment_without_keys_was_registered_in_the_wrong_unit() {
-        FakeProvider linePay = SharedStack.OTHERS.get("linepay");
-        String payment = linePay.paymentId(7_500_001);
-        linePay.capture(payment, 150_000, "TWD");
-        register("lamp-3", """
-                {"provider":"linepay","provider_payment_id":"%s","captured_minor":1500,"currency":"TWD"}""".formatted(payment));
-
-        assertThat(ann.open("/desk/payment?caller=antiques&id=lamp-3")
-                        .press("Update from")
-                        .text())
-                .contains("already registered", "Captured NT$15 ");
     }
 
     @Test

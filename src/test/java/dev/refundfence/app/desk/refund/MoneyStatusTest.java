@@ -141,24 +141,6 @@ class MoneyStatusTest {
     }
 
     @Test
-    void a_refund_that_waits_for_its_turn_says_so() {
-        assertThat(held(HoldReason.TURN).summary().where())
-                .contains("Another refund of the same payment must finish first");
-    }
-
-    @Test
-    void without_an_unclear_look_up_a_booking_still_needs_no_id_from_the_operator() {
-        RefundViewModel view = unclear()
-                .called("send", "unknown", 500L)
-                .called("reconcile", "not_found", 500L)
-                .view();
-
-        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.unchanged");
-        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEqualTo("local:" + SampleRefund.PROVIDER_KEY);
-        assertThat(DecisionForm.prefilledFor(view).amount()).isEqualTo("15");
-    }
-
-    @Test
     void a_booking_is_prefilled_only_with_the_one_payout_that_the_provider_has_proven() {
         SampleRefund proven = inReview(ReviewReason.AMOUNT_MISMATCH).answered("mismatch", 1510);
         assertThat(DecisionForm.prefilledFor(proven.view()))
@@ -183,29 +165,8 @@ class MoneyStatusTest {
                 .contains("whether both are owed");
     }
 
-    @Test
-    void a_total_with_a_pending_refund_suggests_no_booking() {
-        RefundViewModel view = unclear()
-                .called("send", "pending", 0L)
-                .called("reconcile", "pending", 1500L)
-                .view();
-
-        assertThat(view.totalsAroundSend().messageKey()).isEqualTo("reads.pending");
-        assertThat(DecisionForm.prefilledFor(view).providerRefundId()).isEmpty();
-    }
-
-    @Test
-    void a_send_that_did_not_get_through_has_no_reads_to_compare() {
-        assertThat(unclear().called("send", "not_sent", 0L).view().totalsAroundSend())
-                .isNull();
-    }
-
     private static SampleRefund ready() {
         return new SampleRefund(RefundState.READY);
-    }
-
-    private static SampleRefund unclear() {
-        return inReview(ReviewReason.DIFFERENCE_UNCLEAR);
     }
 
     @Test

@@ -162,7 +162,6 @@ class RefundPageTest {
             case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
             case OUTCOME_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP -> refund.sent("unknown");
             case DECLINED_AFTER_UNKNOWN -> refund.sent("unknown").sent("declined");
-            case DIFFERENCE_UNCLEAR -> refund.called("send", "unknown", 0L).called("reconcile", "ambiguous", 1500L);
             case INSUFFICIENT_BALANCE, REFUSED_FOR_NOW, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
             case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);

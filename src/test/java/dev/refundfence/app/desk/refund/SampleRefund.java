@@ -96,14 +96,9 @@ final class SampleRefund {
         return this;
     }
 
-    /** {@code total}: what a provider without keys showed as refunded; null at other providers. */
-    SampleRefund called(String kind, String outcome, Long total) {
-        claims.add(new Claim(claims.size() + 1, kind, NOW, NOW, outcome, NOW, null, "worker", total, ""));
-        return this;
-    }
-
     SampleRefund sent(String outcome) {
-        return called("send", outcome, null);
+        claims.add(new Claim(claims.size() + 1, "send", NOW, NOW, outcome, NOW, null, "worker"));
+        return this;
     }
 
     SampleRefund observed(String kind, String outcome, String detail, long minor) {
