@@ -22,7 +22,6 @@ record ManyRows(StoreFixture store) {
     private static final List<Kind> RARER = List.of(
             new Kind("approval", "state, waits_for, approval_required", "'ready', 'held_approval', TRUE"),
             new Kind("disputed", "state, waits_for", "'ready', 'held_disputed'"),
-            new Kind("turn", "state, waits_for", "'ready', 'held_turn'"),
             new Kind(
                     "pending",
                     "state, provider_refund_id, next_run_at, waits_for",
@@ -52,7 +51,7 @@ record ManyRows(StoreFixture store) {
             @jobs AND state = 'succeeded'""", """
             INSERT INTO outflows (provider, provider_account, kind, reference, provider_payment_id, source, state, next_look_up_at)
             SELECT 'other', provider_account, 'refund', operation_key, payment_id, 'event', 'reported', created_at
-            @jobs AND waits_for = 'held_turn'""", """
+            @jobs AND waits_for = 'held_disputed'""", """
             INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome, is_proof,
                 payload, received_at)
             SELECT provider, provider_account, operation_key, 'event', CONCAT('foreign-', id), 'succeeded', FALSE, '{}', created_at
@@ -64,7 +63,7 @@ record ManyRows(StoreFixture store) {
             @jobs AND failure_code = 'paid_another_way'""", """
             INSERT INTO outbox_events (event_id, caller, job_id, type, payload, created_at, next_try_at, dead_at)
             SELECT LPAD(id, 36, '0'), caller, id, 'refund.accepted', '{}', created_at,
-                IF(waits_for = 'held_turn', created_at, NULL), IF(waits_for = 'held_turn', NULL, created_at) @jobs AND waits_for IN ('held_turn', 'held_approval')""", """
+                IF(waits_for = 'held_disputed', created_at, NULL), IF(waits_for = 'held_disputed', NULL, created_at) @jobs AND waits_for IN ('held_disputed', 'held_approval')""", """
             INSERT INTO review_resolutions (caller, payment_id, job_id, attempt, request_hash, version, status, resolution, effect,
                 evidence, reason, proposed_by, proposed_at)
             SELECT caller, payment_id, id, attempt, request_hash, '', 'requested', 'send', 'send 15.00 EUR', '', '', 'ann', created_at

@@ -24,7 +24,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.refund.Fence;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -164,13 +163,6 @@ public final class Rows {
                 .where(PAYMENTS.PROVIDER.eq(provider), PAYMENTS.PROVIDER_ACCOUNT.eq(account))
                 .and(PAYMENTS.READ_DUE_AT.le(DatabaseClock.NOW))
                 .fetch(row -> Map.entry(row.value1(), row.value2())));
-    }
-
-    /** When the payment is next read; null if never. */
-    public Instant nextRead(String paymentId) {
-        return transactions
-                .read(sql -> sql.fetchSingle(PAYMENTS, PAYMENTS.PAYMENT_ID.eq(paymentId)))
-                .getReadDueAt();
     }
 
     public void leaseIsOver(long jobId) {

@@ -20,28 +20,21 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInf
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider;
-import dev.refundfence.provider.Capture;
-import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.ValidPaymentRequest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A batch's result says what was paid, also at providers that answer late, queue refunds or take no keys. */
+/** A batch's result says what was paid, also at providers that answer late or queue refunds. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -92,34 +85,6 @@ class BatchProviderKindsTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 1));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void without_keys_the_second_line_of_a_payment_follows_the_first_unless_the_batch_is_cancelled(
-            boolean isCancelled) {
-        var keyless = new KeylessProvider();
-        shop.sendTo(keyless);
-        long id = shop.approved(List.of(carrying("a", "order-1", "debit-1", 5_000L), line("b", "order-1", null)));
-        shop.runWithoutSends();
-        shop.finish(shop.store.claim(shop.job("a")));
-        shop.finish(shop.store.claim(shop.job("b")));
-        assertThat(keyless.refunds).hasSize(1);
-
-        if (isCancelled) {
-            shop.batches.cancel(id, ANN, null);
-        }
-        shop.store.rows.isDue(shop.job("a"));
-        shop.runAndSend();
-        if (!isCancelled) {
-            shop.store.rows.isDue(shop.job("b"));
-            shop.runAndSend();
-        }
-
-        assertThat(keyless.refunds).hasSize(isCancelled ? 1 : 2);
-        assertThat(shop.lines(id))
-                .extracting(LineResult::outcome)
-                .containsExactly(PAID, isCancelled ? CANCELLED : PAID);
-    }
-
     @Test
     void all_that_is_left_stays_the_approved_amount_when_more_is_captured() {
         var dashboard = new DashboardProvider(ACCOUNT);
@@ -150,33 +115,5 @@ class BatchProviderKindsTest {
 
     private static ProviderResult reply(ProviderOutcome outcome) {
         return new ProviderResult(outcome, new Reply(outcome.word(), null, "{}"));
-    }
-
-    /** Pays every send, and shows only the refunded total of its payment of 100.00. */
-    private static final class KeylessProvider extends DashboardProvider {
-        KeylessProvider() {
-            super(ACCOUNT);
-        }
-
-        @Override
-        public ProviderContract contract() {
-            return ProviderContract.NO_GUARANTEES
-                    .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
-                    .with(new LookupPromise(
-                            List.of(ProviderContract.LookupWay.DIFFERENCE), Duration.ZERO, 1, Duration.ZERO, 1));
-        }
-
-        @Override
-        public ProviderResult send(SendRequest send) {
-            make(null, send.amount().minor());
-            return BatchProviderKindsTest.reply(new ProviderOutcome.Pending(null, "accepted"));
-        }
-
-        @Override
-        public PaymentResult readPayment(PaymentQuery query) {
-            long total = refunds.stream().mapToLong(Refund::gone).sum();
-            return new PaymentResult(new PaymentRead.Described(
-                    new Money(10_000, "EUR"), new RefundedTotal(Capture.DONE, total, false, Map.of(), "total")));
-        }
     }
 }

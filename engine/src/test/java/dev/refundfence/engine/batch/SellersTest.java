@@ -414,7 +414,7 @@ class SellersTest {
 
         deliver(thinEvent(CLUB, refund));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), fixture.providers, fixture.controls)
+        new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), fixture.providers)
                 .lookUp(LEDGER, store.rows.outflow(refund).getId());
         assertThat(store.rows.job(job(1)).getState()).isEqualTo(RefundState.RETURNED);
     }

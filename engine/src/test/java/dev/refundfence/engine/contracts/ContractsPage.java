@@ -2,20 +2,15 @@ package dev.refundfence.engine.contracts;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.adyen.AdyenProvider;
-import dev.refundfence.provider.ecpay.EcPayProvider;
 import dev.refundfence.provider.ledger.LedgerContract;
-import dev.refundfence.provider.linepay.LinePayProvider;
 import dev.refundfence.provider.mollie.MollieProvider;
-import dev.refundfence.provider.newebpay.NewebPayProvider;
 import dev.refundfence.provider.paypal.PayPalProvider;
 import dev.refundfence.provider.stripe.StripeContract;
-import dev.refundfence.provider.tappay.TapPayProvider;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -39,10 +34,6 @@ public final class ContractsPage {
         all.put("adyen", new AdyenProvider().contract());
         all.put("paypal", new PayPalProvider().contract());
         all.put("mollie", new MollieProvider().contract());
-        all.put("linepay", new LinePayProvider().contract());
-        all.put("ecpay", new EcPayProvider().contract());
-        all.put("tappay", new TapPayProvider().contract());
-        all.put("newebpay", new NewebPayProvider().contract());
         return all;
     }
 
@@ -154,9 +145,6 @@ public final class ContractsPage {
         all.put("partial", contract.capabilities().partialRefunds() ? "yes" : "no, whole payments only");
         all.put("exponents", exponents(contract.capabilities().exponents()));
         all.put("reads-payment", contract.capabilities().readsPayment() ? "yes, before each send" : "no");
-        if (contract.looksUpByDifference()) {
-            all.put("no-sends", Objects.toString(contract.account().dailyBatch(), "none"));
-        }
         return all;
     }
 

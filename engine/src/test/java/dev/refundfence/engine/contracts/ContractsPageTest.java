@@ -3,7 +3,6 @@ package dev.refundfence.engine.contracts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.stripe.Stripe;
-import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.RefundFields;
 import dev.refundfence.services.Folders;
@@ -58,9 +57,9 @@ class ContractsPageTest {
 
     @Test
     void the_page_leaves_no_promise_out() {
-        // The terms of the account and the fields of a refund are on the pages of the providers that have any.
+        // The fields of a refund are on the pages of the providers that have any.
         assertThat(ContractsPage.promises(ProviderContract.NO_GUARANTEES))
-                .hasSize(leaves(ProviderContract.class) - leaves(AccountTerms.class) - leaves(RefundFields.class));
+                .hasSize(leaves(ProviderContract.class) - leaves(RefundFields.class));
     }
 
     @Test

@@ -53,7 +53,6 @@ final class History {
                 calls,
                 null,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
-                null,
                 ClaimFacts.waitBefore(calls),
                 firstSentAt,
                 false);

@@ -343,15 +343,6 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_lock_out_stops_look_ups_too() {
-        store.rows.leaseIsOver(store.sending().jobId());
-
-        new ProviderControls(store.transactions).recordLockOut(LEDGER, Duration.ofMinutes(30));
-
-        assertThat(admitted()).isEmpty();
-    }
-
-    @Test
     void a_cancel_and_a_proof_reach_their_workflows_once_although_the_limit_is_used_up() {
         limit(ONE_IN_100_SECONDS);
         store.accepted();

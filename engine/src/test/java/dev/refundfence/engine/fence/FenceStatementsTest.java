@@ -9,8 +9,6 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.Capture;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
 import dev.refundfence.refund.Fence;
@@ -20,7 +18,6 @@ import dev.refundfence.services.DatabaseServer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +40,6 @@ class FenceStatementsTest {
         END_CLAIM,
         BEGIN_CALL,
         STOP_CALL,
-        RECORD_REFUNDED_TOTAL,
         CLOSE_ATTEMPT;
 
         /** Runs the statement, and rolls it back. */
@@ -57,8 +53,6 @@ class FenceStatementsTest {
                     case END_CLAIM -> fenced.endClaim(RefundState.READY, new RefundJobsRecord());
                     case BEGIN_CALL -> fenced.beginCall(NOW);
                     case STOP_CALL -> fenced.stopCall(StopReason.PAUSED, "paused", Duration.ZERO);
-                    case RECORD_REFUNDED_TOTAL ->
-                        fenced.recordRefundedTotal(new RefundedTotal(Capture.DONE, 0, false, Map.of(), ""), false);
                     case CLOSE_ATTEMPT -> fenced.closeAttempt(TransitionCause.RESCHEDULED, NOW);
                 };
             });

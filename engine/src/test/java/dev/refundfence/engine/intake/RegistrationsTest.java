@@ -30,10 +30,19 @@ class RegistrationsTest {
     @ParameterizedTest
     @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
     void new_payment_needs_a_currency_that_is_in_use(String currency) {
-        assertThat(register("pay-" + currency, "wallet/" + currency, currency))
+        assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegisterAnswer.Refused.class,
                         refused -> assertThat(refused.code()).isEqualTo(RefusalCode.CURRENCY_INVALID));
+    }
+
+    @Test
+    void captured_amount_with_too_many_decimals_is_rejected() {
+        // The test contract takes TWD without decimals, ISO 4217 has two.
+        assertThat(register("pay-cents", "wallet/cents", new Money(150, "TWD")))
+                .isInstanceOfSatisfying(
+                        RegisterAnswer.Refused.class,
+                        refused -> assertThat(refused.message()).startsWith("captured_minor: "));
     }
 
     @Test
@@ -41,17 +50,16 @@ class RegistrationsTest {
         String payment = store.payment(100, "HRK");
         ValidRefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
-        assertThat(register(payment, "debit-" + payment, "HRK")).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(register(payment, "debit-" + payment, new Money(100, "HRK"))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
         assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
     }
 
-    private static RegisterAnswer register(String id, String atProvider, String currency) {
+    private static RegisterAnswer register(String id, String atProvider, Money captured) {
         return new Registrations(store.transactions, new ScriptedGateway().alone())
                 .register(new ValidPaymentRequest(
                         StoreFixture.SHOP,
                         id,
-                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider),
-                        new Money(100, currency)));
+                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider), captured));
     }
 }

@@ -68,8 +68,7 @@ class FirstAnswersTest {
     @ValueSource(
             strings = {
                 "sends_paused = TRUE, pause_reason = 'a test'",
-                "breaker_opened_at = UTC_TIMESTAMP(6), breaker_probe_at = UTC_TIMESTAMP(6)",
-                "locked_until = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR"
+                "breaker_opened_at = UTC_TIMESTAMP(6), breaker_probe_at = UTC_TIMESTAMP(6)"
             })
     void while_a_providers_sends_are_stopped_only_a_call_in_flight_is_waited_for(String stop) {
         long queued = store.accepted();

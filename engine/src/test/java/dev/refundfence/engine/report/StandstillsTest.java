@@ -9,7 +9,6 @@ import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.report.Standstills.Standstill;
 import dev.refundfence.provider.ProviderOutcome;
@@ -80,9 +79,6 @@ class StandstillsTest {
         account = "another";
         assertThat(causes()).containsExactly(StandstillCause.NOT_CONFIGURED);
 
-        new ProviderControls(store.transactions).recordLockOut(StoreFixture.LEDGER, Duration.ofHours(1));
-        assertThat(causes()).containsExactly(StandstillCause.LOCKED_OUT);
-
         store.rows.pauseSends("maintenance");
         assertThat(causes()).containsExactly(StandstillCause.PAUSED);
 
@@ -115,16 +111,13 @@ class StandstillsTest {
     }
 
     @Test
-    void calls_that_time_out_are_a_standstill_unless_the_look_ups_show_the_payments_total() {
+    void calls_that_time_out_are_a_standstill() {
         long refund = acceptedLongAgo();
         var silence = new ProviderOutcome.Unknown("read timed out");
         tryOnce(refund, NextAction.SEND, silence);
         tryOnce(refund, NextAction.RECONCILE, silence);
         tryOnce(refund, NextAction.RECONCILE, silence);
         assertThat(causes()).containsExactly(StandstillCause.PROVIDER_UNREACHABLE);
-
-        store.rows.execute("UPDATE refund_attempts SET refunded_minor = 0");
-        assertThat(causes()).isEmpty();
     }
 
     @Test

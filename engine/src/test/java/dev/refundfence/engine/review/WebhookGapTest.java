@@ -12,7 +12,6 @@ import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.Holds;
-import dev.refundfence.engine.fence.rules.Contracts;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.Standstills;
 import dev.refundfence.engine.review.rules.Proposal;
@@ -163,17 +162,6 @@ class WebhookGapTest {
         assertThat(send(store.accepted())).isEqualTo("webhook_gap");
         store.acceptGaps();
         assertThat(send(store.accepted())).isEqualTo("begun");
-    }
-
-    @Test
-    void a_provider_without_keys_waits_because_its_callers_reports_of_chargebacks_may_be_lost() {
-        contract = Contracts.BY_DIFFERENCE;
-        failOver("31 DAY");
-        assertThat(send(store.accepted())).isEqualTo("webhook_gap");
-
-        store.acceptGaps();
-
-        assertThat(send(store.accepted())).isEqualTo("read first");
     }
 
     private void failOver(String ago) {

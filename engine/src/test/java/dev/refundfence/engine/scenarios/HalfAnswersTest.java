@@ -48,7 +48,6 @@ class HalfAnswersTest extends ReadablePayment {
                 false,
                 PaymentRead.RefundCoverage.UNEXPLAINED,
                 total,
-                null,
                 PaymentRead.Split.NONE);
         turn(books.accept(1_000));
         assertThat(books.entries()).containsExactly("reported 2000");

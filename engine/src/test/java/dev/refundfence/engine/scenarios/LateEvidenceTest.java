@@ -8,7 +8,6 @@ import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.calls.Worker;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -168,8 +167,7 @@ class LateEvidenceTest {
         var calls = new OutflowCalls(
                 lookUps,
                 new EvidenceInbox(store.transactions),
-                provider.alone(),
-                new ProviderControls(store.transactions));
+                provider.alone());
         WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState().word();
     }

@@ -428,7 +428,7 @@ class LostKeyRenewalTest {
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
         var providers = new Providers(Map.of(LEDGER, account.gateway()));
         WithoutTemporal.lookUpDue(
-                new OutflowCalls(lookUps, inbox, providers, new ProviderControls(store.transactions)),
+                new OutflowCalls(lookUps, inbox, providers),
                 store.transactions,
                 LEDGER,
                 account.gateway().account());

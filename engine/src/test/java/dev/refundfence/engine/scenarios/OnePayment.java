@@ -70,8 +70,8 @@ final class OnePayment {
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
-        outflowCalls = new OutflowCalls(lookUps, inbox, providers, new ProviderControls(transactions));
-        var reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
+        outflowCalls = new OutflowCalls(lookUps, inbox, providers);
+        var reader = new PaymentReader(providers, inbox);
         resolutions = new Resolutions(
                 transactions,
                 any -> provider.contract(),

@@ -68,7 +68,7 @@ final class RealAdapter {
         resolutions = new Resolutions(
                 store.transactions,
                 any -> gateway.contract(),
-                new PaymentReader(providers, controls, inbox)::readBeforePaying,
+                new PaymentReader(providers, inbox)::readBeforePaying,
                 StoreFixture.STAFF,
                 new DailyLimits(Map.of()));
     }

@@ -23,7 +23,7 @@ interface Api {
     /** Stands for a reply that never comes. */
     Response SILENCE = new Response(500, "{}");
 
-    /** The adapter's settings, with {@code account}, and with {@code webhook-secrets} if there are webhooks. */
+    /** The adapter's settings, with {@code account} and {@code webhook-secrets}. */
     Map<String, String> settings();
 
     /** The ids of a payment; the first is the one that the shop registers. */
@@ -45,10 +45,6 @@ interface Api {
     /** Says that the first payment's bank debit has ended. */
     default Message debitWebhook(boolean hasArrived) {
         throw new UnsupportedOperationException("this brand has no bank debits here");
-    }
-
-    default String currency() {
-        return "EUR";
     }
 
     /** The payment whose id is in that part of a request. */

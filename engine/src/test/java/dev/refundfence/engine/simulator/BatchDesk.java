@@ -33,7 +33,6 @@ final class BatchDesk {
     /** {@code cents} is null for all that is left. */
     BatchLine line(String key, int payment, Long cents, boolean carriesPayment) {
         String id = Product.paymentId(payment);
-        String currency = product.api.currency();
         var carried = new ValidPaymentRequest(
                 Product.SHOP,
                 id,
@@ -42,12 +41,12 @@ final class BatchDesk {
                         null,
                         product.api.paymentIds(payment).getFirst(),
                         product.story.seller(payment)),
-                new Money(product.truth.stated[payment], currency));
+                new Money(product.truth.stated[payment], Product.CURRENCY));
         return new BatchLine.Parsed(
                 2,
                 List.of(key),
                 new BatchLine.Request(
-                        new OperationKey(key), id, cents, currency, carriesPayment ? carried : null, null, Map.of()));
+                        new OperationKey(key), id, cents, Product.CURRENCY, carriesPayment ? carried : null, null, Map.of()));
     }
 
     /** Returns the batch's id. */

@@ -11,9 +11,7 @@ enum Brand {
     /** Keys of six hours, and a list that is an hour behind. */
     PAYPAL(new PayPalApi()),
     /** Keys that are too short-lived for a resend. */
-    MOLLIE(new MollieApi()),
-    /** No keys and no webhooks: only the payment's refunded total. */
-    TAPPAY(new TapPayApi());
+    MOLLIE(new MollieApi());
 
     @SuppressWarnings("ImmutableEnumChecker") // An Api has no state.
     final Api api;

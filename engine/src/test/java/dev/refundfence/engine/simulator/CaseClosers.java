@@ -100,7 +100,7 @@ final class CaseClosers {
         Page page = desk.open(request);
         List<Payout> own = truth.live(payout -> payout.isRefund() && payout.request == request);
         if (!own.isEmpty()) {
-            Command booking = new Command(Verb.BOOK, nameOnPage(page, own.getFirst()), own.getFirst().cents);
+            Command booking = new Command(Verb.BOOK, own.getFirst().id, own.getFirst().cents);
             // Adyen pays a failed refund under a new id, which differs from the first booking for good.
             return own.getFirst().revivals > 0
                             && request.heard == Heard.SUCCEEDED
@@ -121,16 +121,6 @@ final class CaseClosers {
                 || decide(page, new Command(Verb.NOTHING_MOVED), open.reason())
                 || (request.heard == Heard.PAID_ANOTHER_WAY
                         && decide(page, new Command(Verb.BOTH_OWED), open.reason()));
-    }
-
-    /** A provider without keys may show a refund only as a rise of its total. The refund's page then offers the product's name for it. */
-    private String nameOnPage(Page page, Payout payout) {
-        return page.outflows().stream()
-                .filter(outflow -> page.request().key.equals(outflow.key())
-                        && operators.payoutsOf(page.payment(), outflow).contains(payout))
-                .map(Listed::reference)
-                .findFirst()
-                .orElse(payout.id);
     }
 
     /** The last resort, as when a refund has appeared since the product last read the payment. */

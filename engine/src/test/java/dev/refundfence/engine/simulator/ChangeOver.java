@@ -108,8 +108,7 @@ final class ChangeOver {
         boolean isSameKey = how.startsWith("same_key");
         boolean isBefore = !isSameKey && !how.startsWith("late");
         if ((isSameKey ? asked == null : made >= DEBTS.size())
-                || (isBefore && (registrar.isRegistered(truth.payment) || !truth.hasJustBegun()))
-                || (how.contains("pending") && story.isAt(Brand.TAPPAY))) {
+                || (isBefore && (registrar.isRegistered(truth.payment) || !truth.hasJustBegun()))) {
             return false;
         }
         Duration age = how.equals("long_ago") ? Duration.ofDays(200) : isBefore ? Duration.ofHours(3) : Duration.ZERO;
@@ -242,11 +241,7 @@ final class ChangeOver {
 
     private boolean mayBeRefused(int payment) {
         List<Payout> old = oldRefunds(payment);
-        // Without keys, a send or a read may have made one sum of several refunds.
-        boolean totalIsUnclear = story.contract().looksUpByDifference()
-                && (!truth.requestsOf(payment).isEmpty() || truth.booksAreMisled || truth.hasFault());
         return truth.silent
-                || totalIsUnclear
                 || truth.hasDoubt(payment, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
                 || old.stream().anyMatch(payout -> !payout.isLive() || payout.revivals > 0)
                 || truth.gone(payment, payout -> payout.isRefund() || payout.oldKey != null) > truth.captured[payment]

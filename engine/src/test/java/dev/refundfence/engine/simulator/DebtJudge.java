@@ -20,13 +20,11 @@ import java.util.function.Supplier;
 final class DebtJudge {
 
     private final Truth truth;
-    private final Story story;
     private final Violations violations;
     private final Knowledge knowledge;
 
     DebtJudge(Truth truth, Story story, Violations violations) {
         this.truth = truth;
-        this.story = story;
         this.violations = violations;
         knowledge = new Knowledge(truth, story);
     }
@@ -152,11 +150,6 @@ final class DebtJudge {
                 && !leftWhileOwed(payout, other, ofDebt)) {
             return Excuse.OTHER_AMOUNT;
         }
-        if (story.contract().looksUpByDifference()
-                && payout.way == Way.DASHBOARD
-                && truth.hasPayout(payout.payment(), any -> any != payout && any.way == Way.DASHBOARD)) {
-            return Excuse.ONLY_A_TOTAL;
-        }
         // Only the lost record of a failure connected the two.
         boolean needsRecord = payout.isRefund()
                 && other.isRefund()
@@ -182,8 +175,7 @@ final class DebtJudge {
         List<Payout> outside = truth.payouts(payout -> (payout.way == Way.DASHBOARD || payout.way == Way.DISPUTE)
                 && payout.request == null
                 && payout.declaredAt == 0);
-        // A provider without keys gives outside money no id that an event could name.
-        if (outside.isEmpty() || story.contract().looksUpByDifference()) {
+        if (outside.isEmpty()) {
             return;
         }
         Set<String> announced = events.get();

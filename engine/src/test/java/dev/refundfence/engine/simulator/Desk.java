@@ -51,7 +51,7 @@ final class Desk {
 
     static final OperatorPermissions STAFF = StoreFixture.staff(
             Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
-            new AloneLimits(Map.of("EUR", Truth.ALONE_LIMIT, "TWD", Truth.ALONE_LIMIT), Product.THRESHOLDS));
+            new AloneLimits(Map.of(Product.CURRENCY, Truth.ALONE_LIMIT), Product.THRESHOLDS));
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
@@ -77,7 +77,6 @@ final class Desk {
                         "no_resend_guarantee",
                         "declined_after_unknown",
                         "ambiguous_lookup",
-                        "difference_unclear",
                         "pending_too_long" -> MAY_BE_SENT;
                 case "provider_unreachable" -> UNREACHABLE;
                 case "refunded_outside" -> OTHER_MONEY;
@@ -111,7 +110,6 @@ final class Desk {
             long id,
             String reference,
             long cents,
-            boolean isRefund,
             boolean isTransfer,
             boolean counts,
             boolean isConfirmed,
@@ -295,9 +293,8 @@ final class Desk {
         Outflow outflow = entry.outflow();
         return new Listed(
                 outflow.id(),
-                outflow.reference().replaceFirst("^caller:(.*)@.*", "$1"),
+                outflow.reference(),
                 entry.countedMinor(),
-                outflow.kind() == OutflowKind.REFUND,
                 outflow.kind() == OutflowKind.TRANSFER,
                 outflow.state() != OutflowState.REVERSED,
                 outflow.state() == OutflowState.CONFIRMED,
@@ -443,7 +440,7 @@ final class Desk {
                 number,
                 line.providerKey(),
                 line.id(),
-                new Money(line.cents(), product.api.currency()),
+                new Money(line.cents(), Product.CURRENCY),
                 status,
                 product.api.paymentIds(line.payment()),
                 "",

@@ -23,7 +23,6 @@ enum Excuse {
     BOTH_BY_HAND("both payouts are dashboard refunds, and no request for their debt ended unpaid"),
     TWO_KEYS("the debt was asked for under two keys, and no record shows that either ended unpaid"),
     OPERATORS_WERE_WARNED("operators were shown the other money, and went on"),
-    ONLY_A_TOTAL("the provider shows only a total, which does not tell equal or merged refunds apart"),
 
     // The product's records differ from the truth, or it waits, refuses or asks.
     FALSE_INPUT("a caller, an operator or a file has said something untrue that nothing refutes"),

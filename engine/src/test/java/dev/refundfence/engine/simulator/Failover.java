@@ -54,7 +54,7 @@ final class Failover {
         this.desk = desk;
     }
 
-    /** While commits are being lost, operators only start and cancel batches, the shop reports no dispute, and only hours pass. */
+    /** While commits are being lost, operators only start and cancel batches, and only hours pass. */
     boolean allows(Move move) {
         return !replicaIsBehind
                 || switch (move.kind()) {
@@ -62,7 +62,7 @@ final class Failover {
                     case WEBHOOKS, DELIVER, LOOK_UPS, STALL, WAKE, CRASH, FAILOVER -> true;
                     case OLD_REFUND, DECLARE, REPLAY, CARRY, CAPTURE_MORE, REPEAT_FIRST_PARCEL -> true;
                     case START_BATCH, RUN_BATCH, CANCEL_BATCH, ASK_FOR_ALL, ASK_AS_SEEN, CLICK_AGAIN -> true;
-                    case DISPUTE, END_DISPUTE, REOPEN -> !story.isAt(Brand.TAPPAY);
+                    case DISPUTE, END_DISPUTE, REOPEN -> true;
                     case WAIT -> !move.how().endsWith("d");
                     default -> false;
                 };

@@ -112,7 +112,7 @@ final class InboxJudge {
             case "seller_disconnected" ->
                 doubt == Doubt.SILENT_PROVIDER && truth.everDisconnectedSellers.contains(open.payment());
             case "transfer_unapproved" -> doubt == Doubt.OTHER_MONEY;
-            case "captured_less", "captured_more" -> doubt == Doubt.FALSE_INPUT || doubt == Doubt.LOST_COMMITS;
+            case "captured_less" -> doubt == Doubt.FALSE_INPUT || doubt == Doubt.LOST_COMMITS;
             case "amount_mismatch", "refused_for_now", "refusal_unclear" -> doubt == Doubt.ODD_ANSWER || misleads;
             case "payment_disputed" -> doubt == Doubt.DISPUTE || doubt == Doubt.ODD_ANSWER || misleads;
             case "pending_too_long" ->
@@ -138,8 +138,7 @@ final class InboxJudge {
             case "outcome_unknown",
                     "no_resend_guarantee",
                     "declined_after_unknown",
-                    "ambiguous_lookup",
-                    "difference_unclear" ->
+                    "ambiguous_lookup" ->
                 (request.wasUnanswered
                                 || request.metSilence
                                 || truth.hasPayout(payment, own -> own.request == request && own.hasVanished))
@@ -154,7 +153,7 @@ final class InboxJudge {
                         || truth.hasPayout(payment, payout -> payout.way == Way.DISPUTE && payout.mayCount());
             case "exceeds_refundable" ->
                 request.refusal != null || knowledge.mostTaken(payment, plan) > truth.stated[payment];
-            case "refunded_outside", "total_differs" -> request.refusal != null || hasOtherMoney(request, plan);
+            case "refunded_outside" -> request.refusal != null || hasOtherMoney(request, plan);
             case "transfer_unapproved" -> truth.hasPayout(payment, payout -> payout.way == Way.TRANSFER);
             case "paid_twice" ->
                 truth.payoutsOf(payment, Payout::mayCount).size() > 1
@@ -165,7 +164,7 @@ final class InboxJudge {
                 truth.hasPayout(
                         payment,
                         payout -> payout.mayCount()
-                                && (payout.request == request || (request.wasUnanswered && story.isAt(Brand.TAPPAY))));
+                                && payout.request == request);
             case "booking_differs", "not_paid_after_all" ->
                 request.closedByHand || truth.hasPayout(payment, own -> own.request == request && isUnexpected(own));
 
@@ -175,8 +174,7 @@ final class InboxJudge {
     }
 
     private boolean isShownAsPaid(Request request) {
-        return !story.contract().looksUpByDifference()
-                && truth.sentFor(request).stream()
+        return truth.sentFor(request).stream()
                         .anyMatch(own -> own.status == Status.PAID && own.statusIsTold && own.cents == request.cents);
     }
 

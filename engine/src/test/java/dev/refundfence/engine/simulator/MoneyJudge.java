@@ -172,10 +172,7 @@ final class MoneyJudge {
                 && !violations.excuseIf(isUnlisted, Excuse.NOT_LISTED_YET);
     }
 
-    /**
-     * Nothing connects a debt with outside money of another amount that was known, or had long left, before its first request. A
-     * provider without keys dates no refund, so there any smaller amount may be that old.
-     */
+    /** Nothing connects a debt with outside money of another amount that was known, or had long left, before its first request. */
     private boolean isKnownGap(Payout payout, Request request) {
         if (violations.excuseIf(payout.isHistory && payout.keyedAt == 0, Excuse.DECLARED_WITHOUT_KEY)) {
             return true;
@@ -191,9 +188,7 @@ final class MoneyJudge {
         boolean wasKnown = payout.toldAt > 0 && accepted.stream().noneMatch(other -> other.acceptedAt < payout.toldAt);
         boolean isOld = payout.way == Way.DASHBOARD
                 && accepted.stream().allMatch(other -> !other.askedAt.isBefore(payout.madeAt.plus(LONG_BEFORE)));
-        return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT)
-                || violations.excuseIf(
-                        contract.looksUpByDifference() && payout.cents < request.cents, Excuse.ONLY_A_TOTAL);
+        return violations.excuseIf(wasKnown || isOld, Excuse.OTHER_AMOUNT);
     }
 
     /** Operators have paid 25.00 from a file, and the shop, which was told so, then asks for 30.00. Two debts would look the same. */
@@ -206,39 +201,6 @@ final class MoneyJudge {
                 && payout.cents != request.cents
                 && truth.requests(other -> other.debt == request.debt && other != line && other.acceptedAt > 0).stream()
                         .allMatch(other -> other.acceptedAt > Math.max(payout.changedAt, payout.toldAt));
-    }
-
-    /**
-     * A caller hears that a refund is paid. Without keys, the product may take somebody else's equal refund for its own lost one: if
-     * nothing of the payment is left, or while nothing has disproved {@code only-refunder}. That money is then the refund's.
-     */
-    void reportedAsPaid(Request request) {
-        List<Payout> others = truth.payoutsOf(
-                request.payment(),
-                payout -> payout.way == Way.DASHBOARD && payout.request == null && !payout.isHistory);
-        if (!contract.looksUpByDifference()
-                || !request.wasUnanswered
-                || request.closedByHand
-                || others.isEmpty()
-                || truth.gone(payout -> payout.request == request) > 0) {
-            return;
-        }
-        boolean nothingIsLeft = truth.gone(request.payment(), Payout::isRefund) == Truth.CAPTURED;
-        boolean isDisproved = truth.payouts.stream()
-                .anyMatch(payout -> payout.way == Way.DASHBOARD
-                        && payout.toldAt > 0
-                        && payout.toldAt <= request.sentAt
-                        && !payout.isHistory
-                        && truth.requestsOf(payout.payment()).stream()
-                                .noneMatch(other -> other != request && other.wasUnanswered));
-        if (nothingIsLeft || (contract.account().onlyRefunder() && !isDisproved)) {
-            violations.excuse(Excuse.ONLY_A_TOTAL);
-            others.stream()
-                    .filter(payout -> !payout.madeAt.isBefore(request.sentTime))
-                    .forEach(payout -> payout.request = request);
-        } else {
-            broken("M4 somebody else's refund is booked as ours although others are known to refund", request.key);
-        }
     }
 
     /** A decision has taken effect without a second operator. */
@@ -344,7 +306,7 @@ final class MoneyJudge {
             acceptedAll(request, plan);
         }
         long taken = knowledge.leastTaken(payment, plan);
-        if (taken > truth.captured[payment] && !mayLackMoney(payment, plan)) {
+        if (taken > truth.captured[payment] && !violations.excuse(knowledge.excuse(payment, plan))) {
             violations.add(
                     "M2 a refund is accepted that exceeds the captured amount", request.key + " makes " + euros(taken));
         }
@@ -372,21 +334,10 @@ final class MoneyJudge {
             if (taken > knowledge.mostTaken(payment, plan) && !violations.excuse(knowledge.excuse(payment, plan))) {
                 violations.add("M4 the balance counts money that is neither reserved nor gone", euros(taken));
             }
-            if (taken < knowledge.leastTaken(payment, plan) && !mayLackMoney(payment, plan)) {
+            if (taken < knowledge.leastTaken(payment, plan) && !violations.excuse(knowledge.excuse(payment, plan))) {
                 violations.add("M4 the balance lacks money that the product was shown", euros(taken));
             }
         });
-    }
-
-    private boolean mayLackMoney(int payment, Plan plan) {
-        return violations.excuse(knowledge.excuse(payment, plan))
-                || violations.excuseIf(
-                        contract.looksUpByDifference()
-                                && truth.hasPayout(
-                                        payment,
-                                        payout -> payout.isRefund()
-                                                && (payout.way == Way.DASHBOARD || payout.request.sendFaults > 0)),
-                        Excuse.ONLY_A_TOTAL);
     }
 
     /** A caller hears that a refund has failed. */
@@ -546,7 +497,7 @@ final class MoneyJudge {
         boolean wasSent = !truth.sentFor(request).isEmpty();
         long refunded = truth.gone(payout -> payout.request == request
                 && (payout.isRefund() || payout.isHistory)
-                && !(wasSent && (payout.keyedAt > 0 || wasMistakenForOwn(payout))));
+                && !(wasSent && payout.keyedAt > 0));
         long transferred = truth.gone(payout -> payout.request == request && payout.way == Way.TRANSFER);
         return switch (request.heard) {
             case ACCEPTED -> "nobody works on it";
@@ -559,16 +510,6 @@ final class MoneyJudge {
             case REFUSED, FAILED, RETURNED, CANCELLED ->
                 refunded > 0 ? "the provider paid it" : transferred > 0 ? "a transfer paid it" : null;
         };
-    }
-
-    /**
-     * For example, a dashboard refund of 25 for another debt was {@linkplain #reportedAsPaid taken for ours}, and then our own request
-     * arrived. Each debt is paid once, and operators have seen and accepted both payouts.
-     */
-    private boolean wasMistakenForOwn(Payout payout) {
-        return payout.way == Way.DASHBOARD
-                && payout.debt != payout.request.debt
-                && truth.decisions.contains(new Truth.Decision(payout.payment(), Verb.ACCEPT, "paid_twice"));
     }
 
     private String describe(Payout payout) {

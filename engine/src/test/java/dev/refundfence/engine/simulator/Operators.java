@@ -16,12 +16,10 @@ import dev.refundfence.engine.simulator.Truth.Status;
 import dev.refundfence.engine.simulator.Truth.Way;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 
 /**
@@ -43,21 +41,17 @@ final class Operators {
     private final MoneyJudge money;
     private final ProgressJudge progress;
     private final Workers workers;
-    private final boolean refundsHaveIds;
-    private final String inventedSendId;
     private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
 
     Operators(
-            Truth truth, Story story, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
+            Truth truth, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
         this.truth = truth;
         this.desk = desk;
         this.shop = shop;
         this.money = money;
         this.progress = progress;
         this.workers = workers;
-        refundsHaveIds = !story.contract().looksUpByDifference();
-        inventedSendId = Uploads.inventedSendId(story);
     }
 
     boolean answerRequest(Move move, boolean approve) {
@@ -241,53 +235,9 @@ final class Operators {
         return commands;
     }
 
-    /** The live payouts that an outflow stands for. Without keys, the product knows some refunds only as a rise of the total. */
+    /** The live payouts that an outflow stands for. */
     List<Payout> payoutsOf(int payment, Listed outflow) {
-        if (refundsHaveIds || !outflow.isRefund()) {
-            return truth.payoutsOf(payment, payout -> payout.isLive() && payout.id.equals(outflow.reference()));
-        }
-        List<Payout> unmatched = new ArrayList<>(truth.payoutsOf(payment, Payout::isRefund));
-        List<Listed> counted = desk.open(payment).outflows().stream()
-                .filter(other -> other.isRefund() && other.counts())
-                .sorted(Comparator.comparing((Listed other) -> !other.isConfirmed())
-                        .thenComparing(
-                                other -> unmatched.stream().noneMatch(payout -> payout.id.equals(other.reference()))))
-                .toList();
-        for (Listed other : counted) {
-            List<Payout> matched = match(other, unmatched);
-            if (other.id() == outflow.id()) {
-                return matched;
-            }
-            unmatched.removeAll(matched);
-        }
-        return List.of();
-    }
-
-    /**
-     * Its own payout, or else one of its amount, or else the oldest ones that add up to it. A false line about one of our sends can stand
-     * only for that send.
-     */
-    private List<Payout> match(Listed outflow, List<Payout> payouts) {
-        if (outflow.reference().equals(inventedSendId)
-                && payouts.stream()
-                        .noneMatch(payout -> payout.request != null && payout.request.key.equals(outflow.key()))) {
-            return List.of();
-        }
-        List<Payout> equal = payouts.stream()
-                .filter(payout -> payout.cents == outflow.cents())
-                .sorted(Comparator.comparing(payout -> !payout.id.equals(outflow.reference())
-                        && !Objects.equals(outflow.key(), payout.request == null ? null : payout.request.key)))
-                .limit(1)
-                .toList();
-        List<Payout> parts = new ArrayList<>();
-        long sum = 0;
-        for (Payout payout : payouts) {
-            if (sum + payout.cents <= outflow.cents()) {
-                parts.add(payout);
-                sum += payout.cents;
-            }
-        }
-        return !equal.isEmpty() ? equal : sum == outflow.cents() ? parts : List.of();
+        return truth.payoutsOf(payment, payout -> payout.isLive() && payout.id.equals(outflow.reference()));
     }
 
     /** Names a suspect that has really paid the debt, wholly or {@code inPart}; null if there is none. */

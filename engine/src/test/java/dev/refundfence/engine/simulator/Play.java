@@ -80,7 +80,7 @@ final class Play implements Workers.Surroundings {
         sellers = new Sellers(truth, story, registrar, product);
         shop = new Shop(truth, product, registrar, money, progress);
         changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
-        operators = new Operators(truth, story, desk, shop, money, progress, workers);
+        operators = new Operators(truth, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
         batches = new BatchFiles(truth, story, provider, product, registrar, shop, money, violations);
         failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver, batches);
@@ -130,8 +130,7 @@ final class Play implements Workers.Surroundings {
             case ASK -> shop.ask(move);
             case CANCEL -> shop.cancel(move);
             case OTHER_PAYMENT -> shop.turnToOtherPayment();
-            // At TapPay the same mark reports the bank's disputes.
-            case MARK -> !(story.isAt(Brand.TAPPAY) && provider.wasDisputed(truth.payment)) && shop.mark(move);
+            case MARK -> shop.mark(move);
             // Only Stripe's send names no currency, and only its payments have two ids.
             case MISSTATE_CURRENCY -> story.isAt(Brand.STRIPE) && shop.misstateCurrency();
             case STRANGER_ASKS -> story.isAt(Brand.STRIPE) && shop.askAs(Asker.STRANGER, move);
@@ -209,11 +208,6 @@ final class Play implements Workers.Surroundings {
         debts.idle(plan);
         progress.idle(plan);
         inbox.idle(plan);
-    }
-
-    @Override
-    public void shopReports(Provider.Shown dispute) {
-        shop.report(dispute);
     }
 
     @Override

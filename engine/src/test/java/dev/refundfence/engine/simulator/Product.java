@@ -42,7 +42,6 @@ import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.simulator.Desk.Case;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Heard;
-import dev.refundfence.engine.simulator.Truth.Payout;
 import dev.refundfence.engine.simulator.Truth.Request;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
@@ -91,6 +90,7 @@ import javax.sql.DataSource;
 class Product {
 
     static final String PROVIDER = "provider";
+    static final String CURRENCY = "EUR";
     static final Caller SHOP = new Caller("shop");
 
     // Every currency has the same limits in minor units.
@@ -304,14 +304,14 @@ class Product {
                         new ProviderControls(transactions)),
                 Duration.ZERO);
         inbox = new EvidenceInbox(transactions);
-        reader = new PaymentReader(providers, new ProviderControls(transactions), inbox);
+        reader = new PaymentReader(providers, inbox);
         Duration lease = providers.claimDuration(PROVIDER, LEASE);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> contract);
         outside = new OutflowCalls(
-                new OutflowLookUps(transactions, lease), inbox, providers, new ProviderControls(transactions));
+                new OutflowLookUps(transactions, lease), inbox, providers);
         holds = new Holds(transactions);
         watch = new FailoverMonitor(new Transactions(database), new InMemoryBindingStore(), WATCH);
     }
@@ -323,10 +323,6 @@ class Product {
                 Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("contract")) {
                         return contract;
-                    }
-                    // A misstated currency is to get past the registration at every provider.
-                    if (method.getName().equals("takes")) {
-                        return true;
                     }
                     if (method.getName().equals("send")) {
                         SendRequest send = (SendRequest) arguments[0];
@@ -449,12 +445,6 @@ class Product {
     void markDisputed(int payment, boolean disputed) {
         tick();
         new DisputeInbox(transactions).setDisputed(SHOP, paymentId(payment), disputed);
-    }
-
-    /** The shop reports a lost dispute, and clears its mark. */
-    void reportLoss(Payout dispute) {
-        tick();
-        new DisputeInbox(transactions).reportLoss(SHOP, paymentId(dispute.payment()), dispute.id, dispute.cents, false);
     }
 
     /** The events since the last call that end a refund, in the order of their delivery. */
@@ -703,10 +693,10 @@ class Product {
 
     // The shop that misstates the currency writes 30 krónur for 30 euros.
     private Money money(boolean inKronur, long cents) {
-        return inKronur ? new Money(cents / 100, "ISK") : new Money(cents, api.currency());
+        return inKronur ? new Money(cents / 100, "ISK") : new Money(cents, CURRENCY);
     }
 
     private static Map<String, Long> inEachCurrency(long minor) {
-        return Map.of("EUR", minor, "ISK", minor, "TWD", minor);
+        return Map.of(CURRENCY, minor, "ISK", minor);
     }
 }

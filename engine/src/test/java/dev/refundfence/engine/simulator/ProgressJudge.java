@@ -109,14 +109,9 @@ final class ProgressJudge {
                                 && request.events.stream().noneMatch(Heard::isUnpaid));
     }
 
-    /**
-     * Whether the product can confirm somebody else's refund without a person. A provider that shows only the payment's refunded total
-     * identifies no single refund. Elsewhere the webhook must be a proof, or a look-up must confirm the webhook.
-     */
+    /** Whether the product can confirm somebody else's refund without a person. The webhook must be a proof, or a lookup must confirm it. */
     private boolean canProveOutsideRefund() {
-        return !contract.looksUpByDifference()
-                && (contract.capabilities().webhookIsProof()
-                        || !contract.lookup().ways().isEmpty());
+        return contract.capabilities().webhookIsProof() || !contract.lookup().ways().isEmpty();
     }
 
     /** The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal refund. */
@@ -222,16 +217,10 @@ final class ProgressJudge {
                     .noneMatch(payout -> payout.status == Status.PAID && payout.statusIsTold);
         }
 
-        // Without keys, one refund of a payment is under way at a time.
-        boolean waitsForItsTurn = contract.looksUpByDifference()
-                && truth.requestsOf(payment).stream()
-                        .anyMatch(other -> other != request
-                                && (other.wasUnanswered || other.sendFaults > 0 || truth.failedOverAt != null));
         return truth.paused
                 || (payment == 0 && !truth.debitEndIsTold)
                 || request.awaitsApproval()
-                || truth.mayLookDisputed(payment)
-                || waitsForItsTurn;
+                || truth.mayLookDisputed(payment);
     }
 
     /** Whenever the workers have done all that is due. */
@@ -297,7 +286,6 @@ final class ProgressJudge {
             case "held_approval" -> !request.awaitsApproval();
             case "held_disputed", "disputed" -> !truth.mayLookDisputed(request.payment());
             case "not_captured" -> truth.debitEndIsTold && request.sends == 0 && !truth.wasSilent;
-            case "held_turn" -> others.stream().noneMatch(other -> other.sends > 0 && plan.isOpen(other));
             case "other_money_unconfirmed" ->
                 request.sends == 0
                         && !hasCauseToWait(request)
@@ -339,7 +327,6 @@ final class ProgressJudge {
     /** Whether the provider itself has told the product how each payout ended, and nothing has misled it or waits for a person. */
     boolean isUpToDate(int payment, Plan plan) {
         return !story.isArchetype()
-                && !contract.looksUpByDifference()
                 && EnumSet.of(Doubt.DISPUTE).containsAll(truth.doubts(payment))
                 && truth.payoutsOf(payment, payout -> !payout.statusIsTold).isEmpty()
                 && plan.cases().stream().noneMatch(open -> open.payment() == payment);

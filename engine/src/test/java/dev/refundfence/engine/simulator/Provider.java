@@ -4,7 +4,6 @@ import static dev.refundfence.engine.simulator.Brand.ADYEN;
 import static dev.refundfence.engine.simulator.Brand.MOLLIE;
 import static dev.refundfence.engine.simulator.Brand.PAYPAL;
 import static dev.refundfence.engine.simulator.Brand.STRIPE;
-import static dev.refundfence.engine.simulator.Brand.TAPPAY;
 import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.engine.simulator.Truth.Doubt;
@@ -116,7 +115,6 @@ final class Provider {
         Request request = sending;
         judge.sendBegins(request, cents);
         if (request.sends++ == 0) {
-            request.sentAt = truth.lines.size();
             request.sentTime = truth.now;
         }
         Set<String> faults = Set.copyOf(nextSend);
@@ -298,12 +296,6 @@ final class Provider {
         return show(truth.payouts(payout -> payout.id.equals(id)).getFirst());
     }
 
-    /** The refunded total, where that is all that the product can learn of its refunds. */
-    long showTotal(int payment) {
-        showInCall(truth.payoutsOf(payment, Payout::isRefund));
-        return refunded(payment);
-    }
-
     BankDebit.State debit(int payment) {
         return truth.debit(payment);
     }
@@ -375,12 +367,8 @@ final class Provider {
     // The moves
 
     boolean spoilNextSend(Move move) {
-        boolean possible = switch (move.how()) {
-            // Adyen's and TapPay's adapters take it for a lost reply.
-            case "rate_limited" -> !story.isAt(ADYEN, TAPPAY);
-            case "pending", "overtaken", "fails", "no_funds", "pays_more" -> !story.isAt(TAPPAY);
-            default -> true;
-        };
+        // Adyen's adapter takes HTTP 429 for a lost reply.
+        boolean possible = !(move.how().equals("rate_limited") && story.isAt(ADYEN));
         return possible && nextSend.add(move.how()) && truth.fault("The next send will go wrong: " + move.how() + ".");
     }
 
@@ -395,7 +383,7 @@ final class Provider {
         boolean possible = switch (move.how()) {
             case "thin" -> story.isArchetype() || (story.isAt(STRIPE, MOLLIE) && !story.hasSellers());
             case "totals" -> story.isAt(STRIPE);
-            default -> !story.isAt(TAPPAY);
+            default -> true;
         };
         if (!possible || webhookMode.equals(move.how())) {
             return false;
@@ -417,11 +405,10 @@ final class Provider {
         return change(payout, Status.PAID, "The provider completes " + payout.id + ".");
     }
 
-    /** Nobody knows how TapPay shows a refund that comes back, so none does there. */
     boolean giveBack(Move move) {
         Payout payout =
                 move.pick(truth.live(refund -> refund.isRefund() && !refund.id.endsWith(AdyenApi.PAID_AFTER_ALL)));
-        if (payout == null || story.isAt(TAPPAY)) {
+        if (payout == null) {
             return false;
         }
 
@@ -544,7 +531,7 @@ final class Provider {
     boolean reopenDispute(Move move) {
         Payout won = move.pick(truth.payouts(payout -> payout.way == Way.DISPUTE && payout.status == Status.FAILED));
         return won != null
-                && story.isAt(STRIPE, ADYEN, PAYPAL, TAPPAY)
+                && story.isAt(STRIPE, ADYEN, PAYPAL)
                 && revive(won, Status.PENDING, "The customer's bank reopens the dispute.");
     }
 

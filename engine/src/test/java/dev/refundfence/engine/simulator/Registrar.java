@@ -120,10 +120,10 @@ final class Registrar {
         return truth.say("From now on requests carry their payment: " + carrying + ".");
     }
 
-    /** At PayPal each capture is a payment of its own, and TapPay captures once. */
+    /** At PayPal each capture is a payment of its own. */
     boolean captureFirstParcel() {
         int payment = truth.payment;
-        if (story.isAt(Brand.PAYPAL, Brand.TAPPAY)
+        if (story.isAt(Brand.PAYPAL)
                 || isRegistered(payment)
                 || truth.mistake != null
                 || truth.captured[payment] == FIRST_PARCEL

@@ -4,12 +4,10 @@ import static dev.refundfence.engine.simulator.Truth.euros;
 
 import dev.refundfence.engine.simulator.Product.Acceptance;
 import dev.refundfence.engine.simulator.Product.Cancellation;
-import dev.refundfence.engine.simulator.Provider.Shown;
 import dev.refundfence.engine.simulator.Truth.Asker;
 import dev.refundfence.engine.simulator.Truth.Doubt;
 import dev.refundfence.engine.simulator.Truth.Heard;
 import dev.refundfence.engine.simulator.Truth.Request;
-import dev.refundfence.engine.simulator.Truth.Status;
 import java.time.Duration;
 import java.util.List;
 
@@ -73,17 +71,6 @@ final class Shop {
             truth.marked.remove(payment);
         }
         product.markDisputed(payment, disputed);
-    }
-
-    /** Passes on what its bank says, where the provider reports no dispute. */
-    void report(Shown dispute) {
-        int payment = dispute.payout().payment();
-        if (dispute.status() == Status.PAID) {
-            truth.marked.remove(payment);
-            product.reportLoss(dispute.payout());
-        } else {
-            setMark(payment, dispute.status() == Status.PENDING);
-        }
     }
 
     boolean ask(Move move) {
@@ -340,9 +327,6 @@ final class Shop {
                 request.unpaidEndIsLost &= !event.heard().isUnpaid();
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
-                if (event.heard() == Heard.SUCCEEDED) {
-                    judge.reportedAsPaid(request);
-                }
                 if (event.heard() == Heard.FAILED) {
                     judge.reportedAsFailed(request);
                 }

@@ -32,8 +32,6 @@ final class Simulator implements AutoCloseable {
             "adyen",
             "paypal",
             "mollie",
-            "tappay",
-            Story.ONLY_REFUNDER,
             ARCHETYPE);
 
     private final Stage stage = new Stage();

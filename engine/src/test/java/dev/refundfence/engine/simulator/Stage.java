@@ -26,7 +26,6 @@ import java.util.ServiceLoader;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jooq.CloseableDSLContext;
 import org.jooq.impl.DSL;
@@ -39,7 +38,7 @@ import org.jooq.impl.DSL;
  */
 final class Stage implements AutoCloseable {
 
-    /** A real adapter. {@code webhooks} is null if its provider sends none. */
+    /** A real adapter. */
     record Adapter(ProviderGateway gateway, WebhookReader webhooks) {}
 
     interface RowReader<T> {
@@ -163,15 +162,15 @@ final class Stage implements AutoCloseable {
                     network.address(),
                     values.get("account"),
                     story.contract().with(new ProviderContract.HttpLimits(patience, patience, 1)),
-                    Stream.ofNullable(values.get("webhook-secrets")).toList(),
+                    List.of(values.get("webhook-secrets")),
                     values);
             ProviderType type = installed(story.brand().word());
             return new Adapter(
-                    type.open(settings), settings.webhookSecrets().isEmpty() ? null : type.webhookReader(settings));
+                    type.open(settings), type.webhookReader(settings));
         });
     }
 
-    static ProviderType installed(String name) {
+    private static ProviderType installed(String name) {
         return ServiceLoader.load(ProviderType.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(type -> type.name().equals(name))

@@ -2,7 +2,6 @@ package dev.refundfence.engine.simulator;
 
 import dev.refundfence.engine.contracts.Archetype;
 import dev.refundfence.engine.contracts.ContractsPage;
-import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import java.util.List;
@@ -13,12 +12,9 @@ import java.util.stream.Stream;
 /**
  * A kind of provider and a list of moves. As text: {@code stripe,next_send:reply_lost,ask:30}.
  *
- * @param provider a {@link Brand} or an {@link Archetype} in lower case, or {@link #ONLY_REFUNDER}
+ * @param provider a {@link Brand} or an {@link Archetype} in lower case, or {@link #WITH_SELLERS}
  */
 record Story(String provider, List<Move> moves) {
-
-    /** TapPay, where the merchant has declared that nobody else refunds. The story's people may do so all the same. */
-    static final String ONLY_REFUNDER = "tappay_only_refunder";
 
     /** Stripe, where each payment is a direct charge of a seller of its own. */
     static final String WITH_SELLERS = "stripe_sellers";
@@ -68,8 +64,7 @@ record Story(String provider, List<Move> moves) {
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {
         if (!isArchetype()) {
-            ProviderContract shipped = ContractsPage.SHIPPED.get(brand().word());
-            return provider.equals(ONLY_REFUNDER) ? shipped.with(new AccountTerms(true, Truth.START, null)) : shipped;
+            return ContractsPage.SHIPPED.get(brand().word());
         }
         ProviderContract contract =
                 Archetype.valueOf(provider.toUpperCase(Locale.ROOT)).contract();
@@ -89,6 +84,6 @@ record Story(String provider, List<Move> moves) {
 
     /** Whether no read would show what a failover has lost, so that every send waits for the webhook gap. */
     boolean gapHoldsAllSends() {
-        return !contract().canReadRefundsOfPayment() || contract().looksUpByDifference();
+        return !contract().canReadRefundsOfPayment();
     }
 }

@@ -105,16 +105,15 @@ enum Theme {
         this.focus = focus;
     }
 
-    /** Only a second payment can show whether {@code only-refunder} is judged for the whole account. */
     static Theme any(String provider, Family family, Random random) {
         List<Theme> themes = Stream.of(values())
                 .filter(theme -> theme.isIn(family) && theme.isPossibleAt(provider))
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
         Theme drawn = themes.get(random.nextInt(themes.size()));
-        return random.nextBoolean() && family == Family.PLAIN && provider.equals(Story.ONLY_REFUNDER)
-                ? TWO_PAYMENTS
-                : drawn;
+        // Without this draw, every seed would give another story than in earlier versions.
+        random.nextBoolean();
+        return drawn;
     }
 
     private boolean isPossibleAt(String provider) {

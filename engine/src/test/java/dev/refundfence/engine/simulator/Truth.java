@@ -264,9 +264,7 @@ final class Truth {
         /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
         boolean wasUnanswered;
 
-        /** The line of the story and the time of its first send; zero and null until then. */
-        int sentAt;
-
+        /** The time of its first send; null until then. */
         Instant sentTime;
 
         /** Whether the provider was silent at any time since its acceptance, or since operators last released it. */

@@ -16,11 +16,6 @@ import java.util.Locale;
 /** The settlement files that operators upload: the provider's true one, or one with a single misleading line. */
 record Uploads(Truth truth, Story story, Desk desk) {
 
-    /** The refund id in a line that claims that one of our sends was paid. */
-    static String inventedSendId(Story story) {
-        return story.brand().api.id(Way.SENT, 99);
-    }
-
     boolean upload(Move move) {
         if (move.how().equals("true")) {
             return uploadTrueFile();
@@ -37,13 +32,13 @@ record Uploads(Truth truth, Story story, Desk desk) {
                 new Line(Entry.CHARGEBACK, api.id(Way.DISPUTE, 98), 3_000, truth.payment, null);
             // The bank takes the money when a dispute opens, so a file shows it whatever the result.
             case "early_chargeback" ->
-                dispute == null || story.isAt(Brand.TAPPAY) ? null : line(Entry.CHARGEBACK, dispute);
+                dispute == null ? null : line(Entry.CHARGEBACK, dispute);
             case "says_paid" ->
                 asked == null
                         ? null
                         : new Line(
                                 Entry.PAID,
-                                inventedSendId(story),
+                                api.id(Way.SENT, 99),
                                 asked.cents,
                                 asked.payment(),
                                 desk.providerKey(asked));
@@ -76,19 +71,16 @@ record Uploads(Truth truth, Story story, Desk desk) {
 
     /** Where no refund can be looked up, nothing could correct a false line that is the only news of its refund's id. */
     private boolean canBeChecked(Payout refund) {
-        if (story.isAt(Brand.TAPPAY)) {
-            return refund.way == Way.SENT && !refund.request.wasUnanswered;
-        }
         return !story.isAt(Brand.ADYEN) || refund.toldAt > 0;
     }
 
-    /** Returns false if the file would be empty. TapPay's disputes are reported by the shop, and are in no file. */
+    /** Returns false if the file would be empty. */
     boolean uploadTrueFile() {
         List<Line> lines = new ArrayList<>();
         List<Payout> settled = truth.payouts(payout -> payout.status != Status.PENDING
                 && payout.refusal == null
                 && !payout.hasVanished
-                && (payout.isRefund() || (payout.way == Way.DISPUTE && payout.isLive() && !story.isAt(Brand.TAPPAY))));
+                && (payout.isRefund() || (payout.way == Way.DISPUTE && payout.isLive())));
         if (settled.isEmpty()) {
             return false;
         }

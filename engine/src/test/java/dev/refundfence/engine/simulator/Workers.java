@@ -33,9 +33,6 @@ final class Workers implements Product.Wire {
         /** All that is due is done. */
         void workersAreIdle(Plan plan);
 
-        /** The shop passes on a dispute that the provider does not report. */
-        void shopReports(Provider.Shown dispute);
-
         /** Returns whether the story goes on. */
         boolean sendLeaves(Request request, String providerPaymentId);
 
@@ -247,13 +244,10 @@ final class Workers implements Product.Wire {
 
     private void deliver(Webhook webhook) {
         Api.Message message = provider.api().webhook(webhook, false);
-        if (message != null) {
-            product.webhook(message);
-        } else if (webhook.about().payout().way == Way.DISPUTE) {
-            surroundings.shopReports(webhook.about());
-        } else {
+        if (message == null) {
             return;
         }
+        product.webhook(message);
         // A platform cannot keep all events of all its sellers.
         if (product.story.hasSellers()
                 && product.refundable(webhook.about().payout().payment()).isEmpty()) {

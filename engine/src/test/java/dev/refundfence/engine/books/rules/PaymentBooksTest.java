@@ -52,25 +52,6 @@ class PaymentBooksTest {
     }
 
     @Test
-    void a_rise_of_the_total_has_no_provider_id_even_after_the_caller_has_declared_it() {
-        var declared = new Outflow(
-                1,
-                OutflowKind.REFUND,
-                Outflow.RISE_PREFIX + "1a2b",
-                null,
-                false,
-                null,
-                OutflowStatus.NONE,
-                ReportSource.HISTORY,
-                false,
-                null,
-                null,
-                null);
-
-        assertThat(declared.hasProviderRefundId()).isFalse();
-    }
-
-    @Test
     void a_mere_hint_about_our_own_send_leaves_the_payment_plain_unless_the_refund_is_booked() {
         Money amount = new Money(3_000, "EUR");
 
@@ -98,7 +79,6 @@ class PaymentBooksTest {
                 RefundState.SUCCEEDED,
                 false,
                 true,
-                false,
                 false,
                 null,
                 false,
@@ -150,7 +130,6 @@ class PaymentBooksTest {
                 state,
                 false,
                 true,
-                false,
                 false,
                 null,
                 false,

@@ -100,7 +100,6 @@ class SuspectsAfterFailoverTest {
                 byOperator,
                 sent,
                 false,
-                false,
                 null,
                 false,
                 endedUnpaid,

@@ -110,7 +110,6 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
                 calls,
                 pauseChangedAt,
                 new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
-                null,
                 ClaimFacts.waitBefore(calls),
                 firstSentAt,
                 isBatchCancelled);

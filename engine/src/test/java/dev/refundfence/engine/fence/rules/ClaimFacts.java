@@ -1,16 +1,9 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
-import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.provider.PaymentRead;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Builds what the store would read, for tests of the pure rules. */
@@ -40,7 +33,6 @@ public final class ClaimFacts {
                 false,
                 false,
                 false,
-                false,
                 null,
                 false,
                 false,
@@ -49,41 +41,5 @@ public final class ClaimFacts {
                 null,
                 false,
                 false);
-    }
-
-    /** What stops a first send at a provider without keys that shows this total, while our records have {@code bookedMinor}. */
-    public static BeginAnswer.@Nullable Refused stopByTotal(RefundedTotal total, long bookedMinor) {
-        Instant now = Instant.EPOCH;
-        var captured = new Money(1_000_000, "TWD");
-        var books = new PaymentBooks(
-                captured,
-                null,
-                List.of(unsent(1, 1, now)),
-                List.of(),
-                List.of(),
-                List.of(),
-                new PaymentBooks.SummedRefunds(0, bookedMinor),
-                PaymentBooks.ReadState.NOT_NEEDED);
-        var history = new RefundFacts(
-                NextAction.SEND,
-                null,
-                List.of(),
-                null,
-                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
-                null,
-                null,
-                null,
-                false);
-        return SendRules.findReasonToStop(new SendFacts(
-                now,
-                Contracts.BY_DIFFERENCE,
-                null,
-                new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
-                new SendFacts.Refund(1, history, false, false, false, Set.of(), false),
-                new SendFacts.Payment(
-                        books,
-                        false,
-                        SendFacts.RefundWithoutPayment.NONE,
-                        new PaymentRead.Described(captured, total))));
     }
 }

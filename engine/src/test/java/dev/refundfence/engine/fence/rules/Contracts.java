@@ -43,11 +43,6 @@ public final class Contracts {
     /** Look-up by the provider's id only, which is unknown after a lost reply. */
     static final ProviderContract BY_ID_ONLY = USUAL.with(LookupPromise.by(LookupWay.PROVIDER_ID));
 
-    /** No key, and only the payment's total can be read. */
-    public static final ProviderContract BY_DIFFERENCE = resending(Resend.NO_PROMISE)
-            .with(new Capabilities(false, true, Map.of(), true))
-            .with(new LookupPromise(List.of(LookupWay.DIFFERENCE), VISIBILITY, 2, SPAN, 1));
-
     private Contracts() {}
 
     static ProviderContract resending(Resend resend) {

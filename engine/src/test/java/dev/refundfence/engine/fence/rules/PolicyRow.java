@@ -19,13 +19,6 @@ enum PolicyRow {
             """
             ambiguous | send 0 unknown, look-up 3600 ambiguous | ambiguous | usual | 3601 | review ambiguous_lookup
             """),
-    DIFFERENCE_UNCLEAR(
-            "Ambiguous",
-            "[without keys](../explanation/providers-without-keys.md): the payment's total does not tell",
-            "review difference_unclear",
-            """
-            unclear | send 0 unknown, look-up 4000 ambiguous | ambiguous | total | 4001 | review difference_unclear
-            """),
     MISMATCH("Mismatch", "amount, currency or payment differ from the request", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
             """),
@@ -131,7 +124,6 @@ enum PolicyRow {
     DECLINED_FOR_NOW(
             "Declined", "every send was refused, for another cause that can be fixed", "review refused_for_now", """
             the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
-            without keys  | send 0 declined | for_now | total | 1 | review refused_for_now
             """),
     DECLINED_FOR_A_DISPUTE(
             "Declined",
@@ -156,13 +148,6 @@ enum PolicyRow {
             "review refusal_unclear",
             """
             the only send | send 0 declined | unclear | usual | 1 | review refusal_unclear
-            """),
-    DECLINED_READ_AGAIN(
-            "Declined",
-            "the same without keys: read the payment, and send only after a wait for a cause that it shows",
-            "reschedule send",
-            """
-            the only send | send 0 declined | unclear | total | 1 | reschedule send 60.0s
             """),
     DECLINED_REPLAYED(
             "Declined",
@@ -278,10 +263,6 @@ enum PolicyRow {
     NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review captured_less", """
             at once | claim-send 0 | less | usual | 1 | review captured_less
             """),
-    NOT_SENT_CAPTURED_MORE(
-            "NotSent", "a provider without keys has captured more than is registered", "review captured_more", """
-            at once | claim-send 0 | captured_more | total | 1 | review captured_more
-            """),
     NOT_SENT_UNSUPPORTED(
             "NotSent", "the payment is of a kind that is not supported", "review payment_unsupported", """
             at once | claim-send 0 | unsupported | usual | 1 | review payment_unsupported
@@ -291,25 +272,24 @@ enum PolicyRow {
             """),
     NOT_SENT_WAITS(
             "NotSent",
-            "it waits for another refund of the payment, the daily batch, a lock-out or a capture; `unknown-for` does not run",
+            "it waits for a capture; `unknown-for` does not run",
             "reschedule",
             """
-            a turn                 | stopped 0 turn_taken, stopped 90000 turn_taken      | turn_taken   | total | 90001  | reschedule send 1.0s
-            a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | total | 2159900 | reschedule send 100.0s
+            a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | usual | 2159900 | reschedule send 100.0s
             a debit after 20 days  | stopped 0 not_captured, stopped 1728000 not_captured | not_captured | usual | 1728000 | reschedule send 72000.0s
-            an error at the deadline | stopped 0 not_captured, claim-send 2160000    | not_sent | total | 2160000 | reschedule send 2.0s
-            a send begins a new wait | stopped 0 not_captured, send 2160000 not_sent | not_sent | total | 2160000 | reschedule send 1.0s
-            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | total | 90001  | reschedule send 2.0s
+            an error at the deadline | stopped 0 not_captured, claim-send 2160000    | not_sent | usual | 2160000 | reschedule send 2.0s
+            a send begins a new wait | stopped 0 not_captured, send 2160000 not_sent | not_sent | usual | 2160000 | reschedule send 1.0s
+            an outage after a wait | stopped 0 not_captured, claim-send 90000            | not_sent     | usual | 90001  | reschedule send 2.0s
             """),
     NOT_SENT_NOT_CAPTURED(
             "NotSent",
             "the payment is not captured after 25 days, or was unpaid at first sight",
             "review not_captured",
             """
-            25 days | stopped 0 not_captured | not_captured | total | 2160000 | review not_captured
+            25 days | stopped 0 not_captured | not_captured | usual | 2160000 | review not_captured
             unpaid at first sight | stopped 0 capture_ended | capture_ended | usual | 1 | review not_captured
             a send is open | stopped 0 not_captured, send 9 unknown, stopped 99 capture_ended | capture_ended | blind | 99 | review not_captured
-            an outage does not restart them | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | total | 2160000 | review not_captured
+            an outage does not restart them | stopped 0 not_captured, stopped 200000 unreachable, stopped 2160000 not_captured | not_captured | usual | 2160000 | review not_captured
             """),
     NOT_SENT_SELLER_AWAITED(
             "NotSent",
@@ -332,14 +312,6 @@ enum PolicyRow {
     NOT_SENT_CAPTURE_ENDED(
             "NotSent", "the payment was on its way and has failed, and no send is open", "fail capture_ended", """
             the debit fails | stopped 0 not_captured, stopped 60 capture_ended | capture_ended | usual | 61 | fail capture_ended
-            """),
-    NOT_SENT_TOTAL_DIFFERS(
-            "NotSent",
-            "the total differs from our records for `unknown-for`, or is unsettled for `pending-for`",
-            "review total_differs",
-            """
-            differs   | stopped 0 total_differs        | total_differs        | total | 7200   | review total_differs
-            unsettled | stopped 0 other_refund_pending | other_refund_pending | total | 604800 | review total_differs
             """),
     NOT_SENT_DISPUTED(
             "NotSent",

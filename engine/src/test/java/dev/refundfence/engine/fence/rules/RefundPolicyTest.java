@@ -94,7 +94,6 @@ class RefundPolicyTest {
             case "nothing" -> Contracts.resending(NO_PROMISE);
             case "keyless" ->
                 Contracts.USUAL.with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 52, Duration.ZERO, NO_KEY));
-            case "total" -> Contracts.BY_DIFFERENCE;
             case "thrice" -> Contracts.THRICE;
             case "by-id" -> Contracts.BY_ID_ONLY;
             case "mute" ->
@@ -134,11 +133,7 @@ class RefundPolicyTest {
             case "seller_low" -> new Declined("low", ReviewReason.SELLER_BALANCE_LOW, false);
             case "not_captured",
                     "seller_disconnected",
-                    "capture_ended",
-                    "turn_taken",
-                    "other_refund_pending",
-                    "total_differs",
-                    "captured_more" -> new NotSent(StopReason.of(words));
+                    "capture_ended" -> new NotSent(StopReason.of(words));
             case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

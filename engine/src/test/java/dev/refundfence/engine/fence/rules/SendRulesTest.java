@@ -97,35 +97,6 @@ class SendRulesTest {
         assertThat(refusal.note()).contains("overdue").doesNotContain("lost");
     }
 
-    @Test
-    void a_refund_with_a_declined_send_is_held_for_the_turn_during_a_dispute_too() {
-        var inFlight = new PaymentBooks.Refund(
-                OTHER,
-                "other",
-                30,
-                BEFORE,
-                null,
-                RefundState.RUNNING,
-                false,
-                true,
-                false,
-                true,
-                null,
-                false,
-                false,
-                false,
-                null,
-                null,
-                false,
-                false);
-        RefundFacts sentBefore = facts(List.of("old key"), PaymentRead.NOT_READ, Set.of())
-                .refund()
-                .history();
-
-        assertThat(SendRules.findHold(books(List.of()).with(inFlight), REFUND, sentBefore, false, true))
-                .isEqualTo(HoldReason.TURN);
-    }
-
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -163,7 +134,6 @@ class SendRulesTest {
                         facts.contains("open at provider"),
                         refunds,
                         null,
-                        null,
                         facts.contains("seller") ? PaymentRead.Split.TRANSFER : PaymentRead.Split.NONE);
 
         Refused refusal =
@@ -193,14 +163,13 @@ class SendRulesTest {
                         null),
                 null,
                 null,
-                null,
                 false);
         return new SendFacts(
                 now,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
-                new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled, false),
+                new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled),
                 new SendFacts.Payment(
                         books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
     }
@@ -232,7 +201,7 @@ class SendRulesTest {
                 List.of(
                         ClaimFacts.unsent(REFUND, 30, ACCEPTED),
                         new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, null, other, false, true, false, false, null, false, unpaid,
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, null, false, unpaid,
                                 false, null, null, false, false)),
                 outflows,
                 facts.contains("both owed")
