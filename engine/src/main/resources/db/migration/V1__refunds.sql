@@ -164,12 +164,6 @@ CREATE TABLE refund_attempts (
     detail         VARCHAR(500) NULL,
     -- The provider's Retry-After, in milliseconds.
     retry_after_ms BIGINT       NULL,
-    -- At a provider without keys: the payment's refunded total as this claim has read it, and the reply's fields.
-    -- A send commits the total from before the call with called_at, and look-ups compare their totals with it.
-    refunded_minor BIGINT       NULL,
-    payment_read   VARCHAR(1000) NULL,
-    -- Whether the setting only-refunder said, when this send began, that nobody else refunds on this account.
-    only_refunder  BOOLEAN       NOT NULL DEFAULT FALSE,
     ended_at       DATETIME(6)  NULL,
     ended_as       VARCHAR(32)  NULL,
     CONSTRAINT pk_refund_attempts PRIMARY KEY (job_id, attempt),
@@ -316,8 +310,6 @@ CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
 -- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, caller, amount_minor);
--- Finds an account's newest refund from outside, which ends its only-refunder declaration.
-CREATE INDEX ix_outflows_outside ON outflows (state, kind, provider, provider_account, assigned, job_id, confirmed_at);
 CREATE INDEX ix_outflows_other_payment ON outflows (other_payment_id);
 
 -- Questions for operators about a payment's outflows. Each recount of the payment adds the new ones and deletes the settled ones.
@@ -767,8 +759,6 @@ CREATE TABLE provider_controls (
     -- When an operator last said that the merchant's balance there is topped up, and who; null if nobody has.
     topped_up_at     DATETIME(6)   NULL,
     topped_up_by     VARCHAR(128)  NULL,
-    -- Until when the provider refuses all our calls because we called too often; null if it never did.
-    locked_until     DATETIME(6)   NULL,
     CONSTRAINT pk_provider_controls PRIMARY KEY (provider),
     CONSTRAINT ck_provider_controls_rate CHECK (requests_per_second IS NULL OR requests_per_second >= 0)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

@@ -15,8 +15,7 @@ public record BatchProviders(PaymentPreviews payments, Providers providers, Prov
     @Override
     public @Nullable Long merchantBalance(String provider, String currency) {
         ProviderGateway gateway = providers.find(provider);
-        Money balance =
-                gateway == null || controls.lockOutLeft(provider).isPositive() ? null : gateway.balance(currency);
+        Money balance = gateway == null ? null : gateway.balance(currency);
         return balance == null ? null : balance.minor();
     }
 

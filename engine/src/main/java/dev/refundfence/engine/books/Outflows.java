@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -20,7 +19,6 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.WebhookMessage;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -63,33 +61,6 @@ public final class Outflows {
     /** The provider's refund of that id, read without a lock; null if we never heard of it. */
     public static @Nullable OutflowsRecord findRefund(DSLContext sql, String provider, String account, String id) {
         return sql.fetchOne(OUTFLOWS, hasReference(provider, account, OutflowKind.REFUND, id));
-    }
-
-    /**
-     * The account's newest confirmed refund that we did not send, if it was confirmed at or after {@code since}; else null. An outflow that
-     * was later assigned to one of our refunds is included. An earlier refund that the caller declared when registering the payment is not.
-     */
-    public static @Nullable OutflowsRecord newestRefundNotSentByUs(
-            DSLContext sql, String provider, String account, Instant since) {
-        // One statement for unassigned outflows and one for assigned ones, so that each reads one range of the index.
-        return Stream.of(OUTFLOWS.ASSIGNED.eq(false).and(OUTFLOWS.JOB_ID.isNull()), OUTFLOWS.ASSIGNED.eq(true))
-                .flatMap(outside -> Stream.ofNullable(newestConfirmedRefund(sql, provider, account, outside, since)))
-                .max(Comparator.comparing(OutflowsRecord::getConfirmedAt))
-                .orElse(null);
-    }
-
-    private static @Nullable OutflowsRecord newestConfirmedRefund(
-            DSLContext sql, String provider, String account, Condition which, Instant since) {
-        return sql.select(OUTFLOWS.fields())
-                .from(OUTFLOWS.forceIndex("ix_outflows_outside"))
-                .where(ofAccount(provider, account, OutflowKind.REFUND), OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
-                .and(which)
-                .and(OUTFLOWS.CONFIRMED_AT.ge(since))
-                .and(OUTFLOWS.SOURCE.ne(ReportSource.HISTORY))
-                .and(OUTFLOWS.CALLER.isNotNull())
-                .orderBy(OUTFLOWS.CONFIRMED_AT.desc())
-                .limit(1)
-                .fetchOneInto(OUTFLOWS);
     }
 
     /** Whether we can rely on the outflow's {@code job_id}: the provider or operators back it, and not only an unchecked report. */
@@ -174,32 +145,6 @@ public final class Outflows {
                 .where(ofPayment(job.getCaller(), job.getPaymentId()), OUTFLOWS.JOB_ID.eq(job.getId()))
                 .and(OUTFLOWS.BOOKED_AT.isNotNull())
                 .execute();
-    }
-
-    /**
-     * Takes a refund that operators book for {@code job} by its id out of the {@linkplain DifferenceRules#riseContaining rise} as which it
-     * has counted so far, if there is one. {@code booked} must have its amount, and is not saved here.
-     */
-    public static void takeOutOfRise(LockedPayment payment, LockedOutflow booked, RefundJobsRecord job) {
-        Money amount = booked.outflow().amount();
-        if (amount == null || booked.outflow().isConfirmed()) {
-            return;
-        }
-        PaymentBooks books = payment.allBooks();
-        Outflow rise = DifferenceRules.riseContaining(amount, books.refund(job.getId()), books);
-        if (rise == null) {
-            return;
-        }
-        // It is still a refund by somebody else, which ends the account's only-refunder.
-        booked.assignTo(job);
-        long restMinor = books.countedMinor(rise) - amount.minor();
-        if (restMinor == 0) {
-            reverse(payment.sql, rise.id());
-        } else {
-            LockedOutflow rest = LockedOutflow.lock(payment.sql, rise.id());
-            rest.setAmount(new Money(restMinor, amount.currency()));
-            rest.save();
-        }
     }
 
     /**

@@ -65,7 +65,6 @@ public record Payment(
                 amount,
                 key,
                 knownRefundedMinor,
-                captured,
                 seller,
                 SendRequest.CallerFields.NONE);
     }

@@ -10,7 +10,6 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.PaymentRead;
@@ -18,12 +17,10 @@ import dev.refundfence.provider.ProviderContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -249,7 +246,7 @@ public final class PaymentReads {
             }
             // If the due time has changed since our claim, a newer report or claim has set it, and it stays.
             if (claim.leaseUntil().equals(payment.row.getReadDueAt())) {
-                Duration pause = delayUntilNextRead(payment, requestedAt, read, mayAnswerLater, contract, now);
+                Duration pause = delayUntilNextRead(requestedAt, read, mayAnswerLater, contract, now);
                 payment.row.setReadDueAt(pause == null ? null : now.plus(pause));
             }
             return true;
@@ -265,46 +262,20 @@ public final class PaymentReads {
 
     /** The time until the next read; null if none is needed. {@code requestedAt} is null if there is no open read request. */
     private static @Nullable Duration delayUntilNextRead(
-            LockedPayment payment,
             @Nullable Instant requestedAt,
             PaymentRead read,
             boolean mayAnswerLater,
             ProviderContract contract,
             Instant now) {
-        ProviderContract.TimeLimits limits = contract.timeLimits();
-
-        if (requestedAt != null || mayAnswerLater) {
-            Duration longest = limits.polling().getLast();
-            Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
-            return Backoff.atLeastRetryAfter(
-                    Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
-                    read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
+        if (requestedAt == null && !mayAnswerLater) {
+            return null;
         }
-        // At a provider without idempotency keys, no webhook tells us of a second payout: a send that is executed after
-        // we gave it up, or a dashboard refund for what a bank transfer has paid. So read once the send can no longer
-        // arrive, and then at growing intervals.
-        Instant since = contract.looksUpByDifference() ? lastUnpaidSendOrTransfer(payment) : null;
-        return since == null || now.isAfter(since.plus(limits.pendingFor()))
-                ? null
-                : Collections.max(List.of(contract.sendVisibleWithin(), Duration.between(since, now)));
-    }
-
-    /** The latest time at which a bank transfer was confirmed, or a refund ended unpaid although its send may yet be executed; or null. */
-    private static @Nullable Instant lastUnpaidSendOrTransfer(LockedPayment payment) {
-        PaymentBooks books = payment.allBooks();
-        Stream<Instant> sends = payment
-                .sql
-                .select(REFUND_JOBS.ID, REFUND_JOBS.CLOSED_AT)
-                .from(REFUND_JOBS)
-                .where(PaymentTables.refundsOf(payment.row), REFUND_JOBS.CLOSED_AT.isNotNull())
-                .fetch()
-                .stream()
-                .filter(job -> books.refund(job.value1()).mayBePaidLate())
-                .map(job -> job.value2());
-        Stream<Instant> transfers = books.outflows().stream()
-                .filter(outflow -> outflow.kind() == OutflowKind.TRANSFER)
-                .flatMap(transfer -> Stream.ofNullable(transfer.confirmedAt()));
-        return Stream.concat(sends, transfers).max(Comparator.naturalOrder()).orElse(null);
+        ProviderContract.TimeLimits limits = contract.timeLimits();
+        Duration longest = limits.polling().getLast();
+        Duration waited = requestedAt == null ? longest : Duration.between(requestedAt, now);
+        return Backoff.atLeastRetryAfter(
+                Collections.max(List.of(limits.polling().getFirst(), Collections.min(List.of(waited, longest)))),
+                read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
     }
 
     private static void markRequestOverdue(LockedPayment payment) {

@@ -55,8 +55,6 @@ public final class PaymentTables {
     private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
                     "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
             .as("turned_away");
-    private static final Field<Boolean> SENT_WITHOUT_IDEMPOTENCY_KEY =
-            aggregateOfSends("COUNT(refunded_minor) > 0", SQLDataType.BOOLEAN).as("took_turn");
     private static final Field<Instant> LAST_UNANSWERED_SEND_AT = aggregateOfSends(
                     "MAX(IF(COALESCE(outcome, 'unknown') = 'unknown', called_at, NULL))",
                     REFUND_JOBS.CREATED_AT.getDataType())
@@ -65,7 +63,6 @@ public final class PaymentTables {
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
             NEWEST_REFUND_SHOWN_TO_APPROVER,
             NO_SEND_EXECUTED,
-            SENT_WITHOUT_IDEMPOTENCY_KEY,
             LAST_UNANSWERED_SEND_AT,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
@@ -231,7 +228,7 @@ public final class PaymentTables {
     }
 
     /** Whether another refund of the payment is open and was sent, or has ever been refused or ended unpaid. */
-    public static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
+    private static boolean hasOtherUnsummedRefund(DSLContext sql, PaymentsRecord payment, long refundId) {
         return sql.fetchExists(
                 REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
                 refundsOf(payment),
@@ -330,18 +327,13 @@ public final class PaymentTables {
                 row,
                 row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
                 Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
-                row.get(SENT_WITHOUT_IDEMPOTENCY_KEY),
                 row.get(LAST_UNANSWERED_SEND_AT));
     }
 
     /** Converts a row of {@code refund_jobs}. {@link PaymentBooks.Refund} explains the other parameters. */
     // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
     public static PaymentBooks.Refund toRefund(
-            Record row,
-            @Nullable Long newestShown,
-            boolean noSendExecuted,
-            boolean wasSentWithoutKey,
-            @Nullable Instant lastUnansweredAt) {
+            Record row, @Nullable Long newestShown, boolean noSendExecuted, @Nullable Instant lastUnansweredAt) {
         RefundState state = row.get(REFUND_JOBS.STATE);
         long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
         Long batchId = row.get(REFUND_JOBS.BATCH_ID);
@@ -355,7 +347,6 @@ public final class PaymentTables {
                 row.get(REFUND_JOBS.REQUESTED_BY) != null,
                 row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
                 noSendExecuted,
-                wasSentWithoutKey,
                 lastUnansweredAt,
                 row.get(REFUND_JOBS.REFUSED),
                 row.get(REFUND_JOBS.ENDED_UNPAID),

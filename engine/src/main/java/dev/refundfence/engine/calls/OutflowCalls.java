@@ -6,7 +6,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
@@ -43,11 +42,11 @@ public final class OutflowCalls {
     private final Providers providers;
     private final PaymentReader reader;
 
-    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers, ProviderControls controls) {
+    public OutflowCalls(OutflowLookUps lookUps, EvidenceInbox inbox, Providers providers) {
         this.lookUps = lookUps;
         this.inbox = inbox;
         this.providers = providers;
-        this.reader = new PaymentReader(providers, controls, inbox);
+        this.reader = new PaymentReader(providers, inbox);
     }
 
     /** Fetches the payment from its provider, if that is still due. Returns how long the provider's other look-ups should pause. */
@@ -80,7 +79,7 @@ public final class OutflowCalls {
         ProviderContract contract = gateway.contract();
         Outflow outflow = claim.outflow();
         Payment payment = claim.payment();
-        if (outflow.kind() != OutflowKind.REFUND || (contract.looksUpByDifference() && payment != null)) {
+        if (outflow.kind() != OutflowKind.REFUND) {
             return payment != null && canCheckByReadingPayment(contract, outflow)
                     ? lookUpByReadingPayment(claim, payment)
                     : storeUnsuccessfulAndGetPause(claim, LOOKUP_UNSUPPORTED);
@@ -120,14 +119,9 @@ public final class OutflowCalls {
      * show which refunds make up an UNEXPLAINED amount, but shows no dispute or transfer.
      */
     private static boolean canCheckByReadingPayment(ProviderContract contract, Outflow outflow) {
-        return switch (outflow.kind()) {
-            case REFUND -> contract.looksUpByDifference();
-            case UNEXPLAINED ->
-                outflow.amount() != null
-                        ? contract.canReadRefundsOfPayment()
-                        : contract.capabilities().readsPayment();
-            case DISPUTE, TRANSFER -> contract.capabilities().readsPayment();
-        };
+        return outflow.kind() == OutflowKind.UNEXPLAINED && outflow.amount() != null
+                ? contract.canReadRefundsOfPayment()
+                : contract.capabilities().readsPayment();
     }
 
     private Duration lookUpByReadingPayment(Claim claim, Payment payment) {
@@ -153,10 +147,7 @@ public final class OutflowCalls {
                 || (notSent.retryAfter() == null && notSent.reason() != StopReason.CREDENTIALS_REFUSED)) {
             return Duration.ZERO;
         }
-        // If the provider has locked our account out for calling too often, the loop that schedules look-ups (the
-        // dispatcher) already waits until that lock-out ends, so Retry-After is not applied here too.
-        boolean isLockedOut = notSent.reason() == StopReason.LOCKED_OUT || notSent.lockOut() != null;
-        return isLockedOut ? PAUSE_AFTER_REFUSAL : Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
+        return Backoff.atLeastRetryAfter(PAUSE_AFTER_REFUSAL, notSent);
     }
 
     private static ProviderResult findRefundAtProvider(ProviderGateway gateway, Claim claim) {

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.calls;
 
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -9,17 +8,15 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads a payment at its provider, and stores the refunds and disputes that the provider shows. Thread-safe. */
-public record PaymentReader(Providers providers, ProviderControls controls, EvidenceInbox inbox) {
+public record PaymentReader(Providers providers, EvidenceInbox inbox) {
 
     private static final Logger LOG = LoggerFactory.getLogger(PaymentReader.class);
 
@@ -34,7 +31,8 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
 
     public PaymentRead storeWithDiscrepancies(Fetched fetched) {
         PaymentQuery query = fetched.query();
-        PaymentResult result = store(fetched);
+        PaymentResult result = fetched.result();
+        store(fetched);
         PaymentRead read = result.read();
         var origin = Origin.ofWebhooks(
                 query.provider(),
@@ -43,8 +41,7 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         if (read instanceof PaymentRead.NoAnswer missing && missing.hint() != null) {
             inbox.store(origin, missing.hint());
         } else if (read instanceof PaymentRead.Described shown
-                && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED
-                && shown.total() == null) {
+                && shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
             inbox.followUpIncompleteList(origin, query, result.refunds(), shown.hint());
         }
         return read;
@@ -55,7 +52,9 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
      * outside any transaction. Throws only if the database fails.
      */
     PaymentResult fetchAndStore(PaymentQuery query) {
-        return store(fetch(query, List.of()));
+        Fetched fetched = fetch(query, List.of());
+        store(fetched);
+        return fetched.result();
     }
 
     /** The provider's answer before it is stored. {@code beganNanos}: {@link System#nanoTime} when the read began. */
@@ -72,50 +71,23 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
         if (!gateway.account().equals(query.account())) {
             return noAnswer(StopReason.WRONG_ACCOUNT);
         }
-        Duration lockOutLeft =
-                gateway.contract().looksUpByDifference() ? controls.lockOutLeft(query.provider()) : Duration.ZERO;
-        if (lockOutLeft.isPositive()) {
-            return new PaymentResult(new PaymentRead.NoAnswer(
-                    new NotSent(StopReason.LOCKED_OUT, "the account is locked out", lockOutLeft)));
-        }
         try {
-            PaymentResult result = gateway.readPayment(
+            return gateway.readPayment(
                     query,
                     () -> Stream.concat(inbox.knownRefundIds(query).stream(), furtherRefundIds.stream())
                             .distinct()
                             .toList());
-            if (result.read() instanceof PaymentRead.NoAnswer missing
-                    && missing.notSent().lockOut() != null) {
-                controls.recordLockOut(query.provider(), missing.notSent().lockOut());
-            }
-            return result;
         } catch (IllegalArgumentException e) {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
             return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
         }
     }
 
-    /**
-     * Stores the refunds and disputes of the answer. Some providers show only a refunded total: the part of it that our records lack is
-     * then stored as a refund made elsewhere, and the result says EXPLAINED once total and records agree.
-     */
-    public PaymentResult store(Fetched fetched) {
+    /** Stores the refunds and disputes of the answer. */
+    public void store(Fetched fetched) {
         PaymentQuery query = fetched.query();
         PaymentResult result = fetched.result();
         ProviderContract contract = providers.get(query.provider()).contract();
-        if (result.read() instanceof PaymentRead.Described shown && contract.looksUpByDifference()) {
-            RefundedTotal total = Objects.requireNonNull(shown.total(), "the adapter must show the total");
-            return inbox.refundedTotals().recordOutsideRefunds(query, shown.captured(), total)
-                    ? new PaymentResult(new PaymentRead.Described(
-                            shown.captured(),
-                            shown.unsupportedReason(),
-                            false,
-                            PaymentRead.RefundCoverage.EXPLAINED,
-                            null,
-                            total,
-                            PaymentRead.Split.NONE))
-                    : result;
-        }
         // Only a read that succeeded as a whole is trusted as proof that the listed refunds exist. If it failed midway,
         // the list may hold an entry that is no refund, so the next statement stores the entries as unverified.
         if (result.read() instanceof PaymentRead.Described) {
@@ -128,7 +100,6 @@ public record PaymentReader(Providers providers, ProviderControls controls, Evid
                         query.account(),
                         dispute,
                         Duration.ofNanos(System.nanoTime() - fetched.beganNanos())));
-        return result;
     }
 
     private static PaymentResult noAnswer(StopReason reason) {

@@ -6,7 +6,6 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.CallResult;
-import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.BeginAnswer.Begun;
@@ -19,16 +18,13 @@ import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -96,9 +92,9 @@ public final class ProviderCall {
             case BeginAnswer.ReadFirst again ->
                 throw new IllegalStateException("begin-call was given the read that it asks for");
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
-            case Begun(SendRequest send, SendContext sending) -> {
+            case Begun(SendRequest send) -> {
                 long number = unansweredSends.begin();
-                ProviderResult result = callProvider(fence, send, kind == NextAction.SEND ? sending : null, started);
+                ProviderResult result = callProvider(send, kind, started);
                 LOG.info("{} of attempt {} returned {}", kind.word(), fence.attempt(), result.outcome());
                 boolean opensBreaker = kind == NextAction.SEND
                         && unansweredSends.completesRun(
@@ -127,7 +123,7 @@ public final class ProviderCall {
     }
 
     private PaymentRead readPaymentPausingOnBadCredentials(PaymentQuery query) {
-        PaymentRead read = new PaymentReader(providers, controls, inbox).readBeforePaying(query);
+        PaymentRead read = new PaymentReader(providers, inbox).readBeforePaying(query);
         if (read instanceof PaymentRead.NoAnswer missing) {
             pauseIfCredentialsRefused(query.provider(), missing.notSent());
         }
@@ -147,8 +143,8 @@ public final class ProviderCall {
         return null;
     }
 
-    /** Sends the refund, or looks it up if {@code sending} is null. {@code started}: the time just before the call was recorded. */
-    private ProviderResult callProvider(Fence fence, SendRequest send, @Nullable SendContext sending, long started) {
+    /** Sends the refund or looks it up. {@code started}: the time just before the call was recorded. */
+    private ProviderResult callProvider(SendRequest send, NextAction kind, long started) {
         ProviderGateway gateway = providers.get(send.provider());
         PausePoint.CALL_BEGUN.reach();
         // If this worker has stalled since it recorded the call, another may have taken the refund over, so do not
@@ -158,46 +154,19 @@ public final class ProviderCall {
                     new NotSent(StopReason.STALLED, "the worker stalled after begin-call", null), null);
         }
         PausePoint.BEFORE_REQUEST.reach();
-        ProviderResult result = sending == null ? lookUp(gateway, fence, send) : gateway.send(send, sending);
+        ProviderResult result = kind == NextAction.SEND ? gateway.send(send) : lookUp(gateway, send);
         PausePoint.REPLY_RECEIVED.reach();
         return result;
     }
 
     // Uses the provider's most reliable kind of look-up. If it offers none for this refund, the outcome is unknown, and
     // the workflow's next step decides from the replies and webhooks that are already stored.
-    private ProviderResult lookUp(ProviderGateway gateway, Fence fence, SendRequest send) {
+    private static ProviderResult lookUp(ProviderGateway gateway, SendRequest send) {
         return gateway.contract()
                 .lookup()
                 .bestWay(send.providerRefundId() != null)
-                .map(way -> way == ProviderContract.LookupWay.DIFFERENCE
-                        ? lookUpByRefundedTotal(fence)
-                        : gateway.lookUp(send, way))
+                .map(way -> gateway.lookUp(send, way))
                 .orElseGet(() -> new ProviderResult(Unknown.LOOKUP_UNSUPPORTED, null));
-    }
-
-    private ProviderResult lookUpByRefundedTotal(Fence fence) {
-        var superseded = new ProviderResult(new Unknown("superseded"), null);
-        PaymentQuery query = calls.lookUpQuery(fence);
-        if (query == null) {
-            return superseded;
-        }
-        return switch (readPaymentPausingOnBadCredentials(query)) {
-            case PaymentRead.Described shown ->
-                calls.evaluateRefundedTotal(fence, shown.captured().minor(), Objects.requireNonNull(shown.total()))
-                        .map(judged -> new ProviderResult(judged.outcome(), judged.reply()))
-                        .orElse(superseded);
-            // The payment could not be fetched. Some causes of that put a refund into manual review when they stop a
-            // send; for a look-up they only make the outcome unknown. The result omits any lock-out of our account,
-            // because PaymentReader has already stored it.
-            case PaymentRead.NoAnswer(NotSent notSent, var hint) ->
-                new ProviderResult(
-                        SendRules.consequence(notSent.reason()).effect() == SendRules.Effect.REVIEW
-                                ? new Unknown(notSent.why())
-                                : notSent,
-                        null,
-                        List.of(),
-                        null);
-        };
     }
 
     private void storeResultAndApplyPauses(
@@ -215,10 +184,6 @@ public final class ProviderCall {
             calls.storeReplyOfLostRefund(send, result);
         }
         pauseIfCredentialsRefused(provider, result.outcome());
-        Duration lockOut = received.lockOut();
-        if (lockOut != null) {
-            controls.recordLockOut(provider, lockOut);
-        }
         if (opensBreaker) {
             controls.openBreaker(provider, providers.get(provider).contract());
         }

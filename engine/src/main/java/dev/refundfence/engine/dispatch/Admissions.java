@@ -156,7 +156,7 @@ public final class Admissions implements Claims.RateLimiter {
 
     /**
      * A provider's row of {@code provider_rate_limits}, joined to {@code provider_controls}. {@code perSecond} is null unless an operator
-     * has set a limit. {@code lockedOut}: the provider refuses all calls for now, because we called too often.
+     * has set a limit.
      */
     private record RateLimitRow(
             String provider,
@@ -165,7 +165,6 @@ public final class Admissions implements Claims.RateLimiter {
             @Nullable Double perSecond,
             @Nullable Instant slowedUntil,
             boolean paused,
-            boolean lockedOut,
             @Nullable Instant breakerOpenedAt,
             int failedProbes,
             @Nullable Instant probeAt,
@@ -230,7 +229,6 @@ public final class Admissions implements Claims.RateLimiter {
                         PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
                         PROVIDER_CONTROLS.SLOWED_UNTIL,
                         DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
-                        DSL.coalesce(PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW), false),
                         PROVIDER_CONTROLS.BREAKER_OPENED_AT,
                         DSL.coalesce(PROVIDER_CONTROLS.BREAKER_FAILED_PROBES, 0),
                         PROVIDER_CONTROLS.BREAKER_PROBE_AT,
@@ -279,9 +277,6 @@ public final class Admissions implements Claims.RateLimiter {
         private boolean isNotPaused(WorkQueue queue) {
             if (queue.lane() == Lane.NO_CALL) {
                 return true;
-            }
-            if (limit.lockedOut()) {
-                return false;
             }
             if (queue.isOutflowQueue()) {
                 return isOfConfiguredAccount(queue) && System.nanoTime() - provider.lookUpsPausedUntilNanos >= 0;
@@ -334,7 +329,6 @@ public final class Admissions implements Claims.RateLimiter {
             }
             boolean maySkipQueue = sendsAllowed
                     && selection.waiting.isEmpty()
-                    && !limit.lockedOut()
                     && openBreaker == null
                     && selection.unclaimed.hasRoomForAnother(shared);
             provider.slotsToSkipQueue.set(maySkipQueue ? MAX_UNCLAIMED - selection.unclaimed.count() : 0);

@@ -16,7 +16,6 @@ import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.sql.TransactionResult;
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores for each provider the pause of its sends (requests to pay a refund), the time for which it refuses our calls, its rate limit, how
- * far its 429s have lowered our rate, its circuit breaker, and the last top-up of the merchant's balance. The pause is read before every
- * send, so it stops each send that has not begun. Operators' changes go to the audit log. Thread-safe.
+ * Stores for each provider the pause of its sends (requests to pay a refund), its rate limit, how far its 429s have lowered our rate,
+ * its circuit breaker, and the last top-up of the merchant's balance. The pause is read before every send, so it stops each send that has
+ * not begun. Operators' changes go to the audit log. Thread-safe.
  */
 public record ProviderControls(Transactions transactions) {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderControls.class);
@@ -163,26 +162,6 @@ public record ProviderControls(Transactions transactions) {
         return TransactionResult.commit(true);
     }
 
-    /**
-     * Records that the provider refuses all our calls for {@code length} from now, so that no instance calls it
-     * meanwhile. A lock-out that ends later is kept.
-     */
-    public void recordLockOut(String provider, Duration length) {
-        transactions.write(sql -> {
-            ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
-            Instant until = DatabaseClock.read(sql).plus(length);
-            if (row.getLockedUntil() == null || row.getLockedUntil().isBefore(until)) {
-                row.setLockedUntil(until);
-            }
-            return row.update();
-        });
-        // The runbook finds this line by its first word.
-        LOG.error(
-                "locked_out: {} takes no call for {} minutes; lower its requests-per-second",
-                provider,
-                length.toMinutes());
-    }
-
     /** Lowers the rate of all instances for that many refusals. {@code limit}: the provider's rate limit, in requests a second. */
     Slowdown slowDown(String provider, int refusals, double limit) {
         return transactions.writeHousekeeping(sql -> {
@@ -211,12 +190,6 @@ public record ProviderControls(Transactions transactions) {
         if (opened) {
             LOG.warn("breaker_open: {} has not answered several sends in a row, so first sends wait", provider);
         }
-    }
-
-    public Duration lockOutLeft(String provider) {
-        return transactions.read(sql -> DatabaseClock.timeLeft(
-                DatabaseClock.read(sql),
-                sql.fetchValue(PROVIDER_CONTROLS.LOCKED_UNTIL, PROVIDER_CONTROLS.PROVIDER.eq(provider))));
     }
 
     private static ProviderControlsRecord lockOrCreateRow(DSLContext sql, String provider, AuditInfo by) {

@@ -32,8 +32,6 @@ public enum StandstillCause implements LowerCaseEnum {
     WEBHOOK_GAP,
     /** An operator or the application has paused the provider's sends. */
     PAUSED,
-    /** The provider refuses all calls of the account for a time, because we called too often. */
-    LOCKED_OUT,
     /** This instance is not configured for the refunds' provider or account. */
     NOT_CONFIGURED,
     /** Several sends in a row got no answer, so first sends wait. Ends by itself when the provider answers a probe. */

@@ -12,7 +12,6 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.FencedCalls.StoreOutcome;
-import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.CallResult;
@@ -20,7 +19,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
@@ -97,13 +95,12 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
     }
 
     /** Stores any result, and applies it to the payment's books. */
-    StoreOutcome store(DSLContext sql, CallResult received) {
-        LockedRefund refund = LockedRefund.lock(sql, received.key());
+    StoreOutcome store(DSLContext sql, CallResult result) {
+        LockedRefund refund = LockedRefund.lock(sql, result.key());
         if (refund == null) {
-            LOG.error("the database has lost refund {}, whose call ended as {}", received.key(), received.outcome());
+            LOG.error("the database has lost refund {}, whose call ended as {}", result.key(), result.outcome());
             return StoreOutcome.REFUND_LOST;
         }
-        CallResult result = withFirstStoredRefundId(refund, received);
         ProviderOutcome outcome = result.outcome();
         if (recordOutcome(refund.sql, result)
                 && result.kind() == NextAction.SEND
@@ -157,34 +154,6 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.OUTCOME.isNull().or(REFUND_ATTEMPTS.OUTCOME.eq(OutcomeKind.UNKNOWN)))
                 .execute();
-    }
-
-    /**
-     * At a provider without idempotency keys, one send can be reported twice: by its late reply under the provider's id, and by a rise of
-     * the payment's refunded total under an id of our own. Both get the id that was stored first, so that they count as one refund.
-     */
-    private CallResult withFirstStoredRefundId(LockedRefund refund, CallResult result) {
-        ProviderContract contract = contracts.apply(refund.row.getProvider());
-        if (contract == null
-                || !contract.looksUpByDifference()
-                || !(result.outcome() instanceof ProviderOutcome.Succeeded(String id))) {
-            return result;
-        }
-        String local = ParsedRefund.LOCAL_ID_PREFIX + refund.row.getProviderKey();
-
-        String first = refund.history().observations().stream()
-                .filter(earlier -> earlier.isProof() && earlier.outcome() instanceof ProviderOutcome.Succeeded)
-                .map(Observation::providerRefundId)
-                .findFirst()
-                .orElse(refund.row.getProviderRefundId());
-        return first != null && (first.equals(local) || id.equals(local))
-                ? new CallResult(
-                        result.key(),
-                        result.fence(),
-                        result.kind(),
-                        new ProviderOutcome.Succeeded(first),
-                        result.reply())
-                : result;
     }
 
     private static ReportSource source(CallResult result) {
@@ -261,8 +230,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      */
     private static boolean mayMeanRefundedAlready(ProviderOutcome outcome, ProviderContract contract) {
         ReviewReason reason = OutcomeColumns.reviewReason(outcome);
-        // Without idempotency keys, the refund's own next attempt reads the payment after an unclear refusal.
-        boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR && !contract.looksUpByDifference();
+        boolean isUnclear = reason == ReviewReason.REFUSAL_UNCLEAR;
         boolean isFinal = reason == null && outcome instanceof ProviderOutcome.Declined;
         return contract.capabilities().readsPayment() && (isUnclear || isFinal);
     }

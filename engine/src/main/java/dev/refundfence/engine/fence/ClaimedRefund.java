@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.Objects;
@@ -52,11 +51,6 @@ final class ClaimedRefund {
 
     boolean stopCall(BeginAnswer.Refused refusal, Duration retryAfter) {
         return refund.save(fenced::updateDuringClaim) && fenced.stopCall(refusal.reason(), refusal.note(), retryAfter);
-    }
-
-    /** {@code onlyRefunder}: whether the total precedes a send, and the merchant has declared that nobody else refunds on the account. */
-    boolean recordRefundedTotal(RefundedTotal total, boolean onlyRefunder) {
-        return fenced.recordRefundedTotal(total, onlyRefunder);
     }
 
     /** Moves the refund out of {@code running}, together with the other changes to its row. */

@@ -151,11 +151,8 @@ public final class Claims {
                 : refused(Result.QUEUED, refund, status.waitingFor(RefundStatus.QUEUE, status.reason()));
     }
 
-    /** The status of a due refund whose provider or batch allows no call; null if they allow it. */
+    /** The status of a due refund whose provider or batch allows no send; null if they allow it. */
     private static @Nullable RefundStatus findPause(RefundHistory history, RefundStatus status) {
-        if (history.lockOutLeft().isPositive() && !EvidenceApplier.hasUnevaluatedFinalOutcome(history)) {
-            return paused(status, StopReason.LOCKED_OUT, StopReason.LOCKED_OUT.word());
-        }
         String why = history.pauseReason();
         return why != null && nextAction(status) == NextAction.SEND ? paused(status, StopReason.PAUSED, why) : null;
     }

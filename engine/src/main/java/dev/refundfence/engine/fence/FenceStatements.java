@@ -8,7 +8,6 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -119,17 +118,6 @@ record FenceStatements(DSLContext sql, Fence fence) {
                 .set(REFUND_ATTEMPTS.RETRY_AFTER_MS, retryAfter.toMillis())
                 .where(attemptIsOpen())
                 .and(REFUND_ATTEMPTS.CALLED_AT.isNull())
-                .execute();
-        return rows == 1;
-    }
-
-    /** Records how much of the payment a provider without idempotency keys has shown to this claim as refunded. */
-    boolean recordRefundedTotal(RefundedTotal total, boolean onlyRefunder) {
-        int rows = sql.update(REFUND_ATTEMPTS)
-                .set(REFUND_ATTEMPTS.REFUNDED_MINOR, total.minor())
-                .set(REFUND_ATTEMPTS.PAYMENT_READ, total.evidence())
-                .set(REFUND_ATTEMPTS.ONLY_REFUNDER, onlyRefunder)
-                .where(attemptIsOpen())
                 .execute();
         return rows == 1;
     }

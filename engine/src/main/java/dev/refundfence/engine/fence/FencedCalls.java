@@ -13,11 +13,8 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.BeginAnswer.Begun;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
-import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.RefundedTotal;
-import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
@@ -26,7 +23,6 @@ import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -132,24 +128,14 @@ public final class FencedCalls {
         if (text == null) {
             return stopCall(claimed, new Refused(StopReason.REQUEST_ALTERED), read);
         }
-        ProviderContract contract = Objects.requireNonNull(contractIfAccountConfigured(refund.row));
-        if (contract.looksUpByDifference()) {
-            // Store the payment's refunded total before the send, for look-ups to compare with. Storing it also blocks
-            // the payment's other refunds until this one has an outcome.
-            RefundedTotal baseline =
-                    Objects.requireNonNull(((PaymentRead.Described) read).total(), "the adapter must show the total");
-            if (!claimed.recordRefundedTotal(baseline, contract.account().onlyRefunder())) {
-                return superseded();
-            }
-        }
         Witnesses.rememberSendOnCommit(
                 refund.sql, refund.history().lostCommits().epoch(), fence.claimId());
-        return claimed.beginSend(text) ? TransactionResult.commit(begun(refund)) : superseded();
+        return claimed.beginSend(text) ? TransactionResult.commit(new Begun(refund.sendRequest())) : superseded();
     }
 
     private static TransactionResult<BeginAnswer> beginLookUp(ClaimedRefund claimed) {
         Transactions.skipLostCommitCounter(claimed.refund.sql);
-        return claimed.beginLookUp() ? TransactionResult.commit(begun(claimed.refund)) : superseded();
+        return claimed.beginLookUp() ? TransactionResult.commit(new Begun(claimed.refund.sendRequest())) : superseded();
     }
 
     private static TransactionResult<BeginAnswer> stopCall(ClaimedRefund claimed, Refused refusal, PaymentRead read) {
@@ -168,38 +154,6 @@ public final class FencedCalls {
         return row.getProviderAccount().equals(accountByProvider.apply(row.getProvider()))
                 ? contracts.apply(row.getProvider())
                 : null;
-    }
-
-    private static Begun begun(LockedRefund refund) {
-        long refused = refund.history().claims().stream()
-                .filter(claim -> claim.call().isDeclined())
-                .count();
-        return new Begun(refund.sendRequest(), new SendContext(refund.now(), (int) refused));
-    }
-
-    /**
-     * At a provider without idempotency keys, derives this look-up's outcome from the payment's refunded total. Empty if the claim was
-     * superseded, because another refund of the payment may then have changed the total.
-     */
-    public Optional<CallResult> evaluateRefundedTotal(Fence fence, long capturedMinor, RefundedTotal total) {
-        return transactions.run(sql -> {
-            ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
-            if (claimed == null || !claimed.recordRefundedTotal(total, false)) {
-                return TransactionResult.rollBack(Optional.empty());
-            }
-            ProviderContract contract = Objects.requireNonNull(contracts.apply(claimed.refund.row.getProvider()));
-            return TransactionResult.commit(
-                    Optional.of(RefundedTotalLookUps.inferOutcome(claimed.refund, capturedMinor, total, contract)));
-        });
-    }
-
-    /** What to ask a provider without idempotency keys, where a look-up fetches the whole payment; null if the claim has ended. */
-    public @Nullable PaymentQuery lookUpQuery(Fence fence) {
-        return transactions
-                .read(sql -> Optional.ofNullable(ClaimedRefund.lock(sql, fence))
-                        .map(claimed ->
-                                SendFactsReader.paymentQuery(claimed.refund, SendFacts.RefundWithoutPayment.NONE)))
-                .orElse(null);
     }
 
     public enum StoreOutcome {

@@ -306,15 +306,8 @@ public final class FencedWrites {
         row.setProviderRefundId(providerRefundId);
         row.setMovedMinor(row.getAmountMinor());
         Origin origin = origin(refund, Origin.Grade.LATEST_PROOF, contract.isFailureFinal());
-        if (contract.looksUpByDifference() && !refund.history().hasProviderAcceptedSend()) {
-            origin = refund.payment.origin(ReportSource.INFERRED, origin.grade(), true);
-        }
-        // A provider without idempotency keys sends no webhooks either. So the outflow is polled after its success:
-        // only a later query shows a refund that the provider did not list yet, or has cancelled.
-        boolean needsPolling = contract.looksUpByDifference();
         boolean mayBeReplayed = refund.facts().maySuccessBeReplayed();
         if (!mayBeReplayed
-                && !needsPolling
                 && !refund.hasOutflows()
                 && LockedOutflow.tryInsertSucceededRefund(refund.payment, row, origin.source(), refund.now())) {
             return claimed.endClaim(TransitionCause.COMPLETED, worker, providerRefundId);
@@ -336,9 +329,6 @@ public final class FencedWrites {
         }
         if (mayBeReplayed) {
             outflow.requestLookUp(origin);
-        }
-        if (needsPolling) {
-            outflow.startPolling();
         }
         outflow.recordAsPayoutOf(row, refund.now());
         outflow.save();

@@ -185,8 +185,7 @@ public final class Holds {
         boolean disputed = Disputes.isDisputed(refund.payment.row());
         // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is
         // possible.
-
-        return lacksApproval || disputed || mayOtherRefundBeInFlight(refund)
+        return lacksApproval || disputed
                 ? SendRules.findHold(
                         allBooks == null ? refund.books() : allBooks,
                         row.getId(),
@@ -194,12 +193,6 @@ public final class Holds {
                         lacksApproval,
                         disputed)
                 : null;
-    }
-
-    private static boolean mayOtherRefundBeInFlight(LockedRefund refund) {
-        boolean hasOtherOpenRefund = refund.payment.row().getReservedMinor() > refund.row.getAmountMinor();
-        return hasOtherOpenRefund
-                && PaymentTables.hasOtherUnsummedRefund(refund.sql, refund.payment.row(), refund.row.getId());
     }
 
     /**

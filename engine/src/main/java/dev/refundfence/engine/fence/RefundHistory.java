@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.fence.evidence.EvidenceFold;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
@@ -53,24 +52,18 @@ public record RefundHistory(
      *
      * @param providerPauseReason null unless sends to the provider are paused
      * @param changedAt when sends to the provider, or those of the batch, were last paused or resumed; null if never
-     * @param lockedOutUntil until when the provider last refused all calls because we called too often; null if it never did
      */
     record Pauses(
             @Nullable String providerPauseReason,
             BatchGate batchGate,
-            @Nullable Instant changedAt,
-            @Nullable Instant lockedOutUntil) {}
+            @Nullable Instant changedAt) {}
 
-    /**
-     * A row of {@code refund_attempts}. {@code hasRefundedTotal}: whether the claim has stored how much the provider showed as refunded,
-     * which is done only where it has no idempotency keys.
-     */
+    /** A row of {@code refund_attempts}. */
     record Claim(
             String claimId,
             RefundFacts.Call call,
             @Nullable String detail,
             Duration retryAfter,
-            boolean hasRefundedTotal,
             boolean endedInReview) {}
 
     /** {@code ofEarlierKeys}: the observations under an idempotency key (provider key) that {@link KeyRenewal} has since replaced. */
@@ -178,7 +171,6 @@ public record RefundHistory(
                 pauses.changedAt(),
                 // After a retryable failure the next send gets a new key, which has no first send yet.
                 lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
-                pauses.lockedOutUntil(),
                 Waits.waitOfStoppedCalls(row),
                 row.getFirstSentAt(),
                 pauses.batchGate() == BatchGate.CANCELLED);
@@ -189,13 +181,7 @@ public record RefundHistory(
      * the rules need those only to find duplicates among a payment's refunds, a check that they skip if {@link PaymentBooks#isPlain}.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(
-                job, null, job.getFirstSentAt() != null && !maySendHavePaid(), wasSentWithoutIdempotencyKey(), null);
-    }
-
-    /** Whether the refund was sent to a provider without idempotency keys, where it blocks the payment's other refunds while it is open. */
-    boolean wasSentWithoutIdempotencyKey() {
-        return claims.stream().anyMatch(claim -> claim.call().kind() == NextAction.SEND && claim.hasRefundedTotal());
+        return PaymentTables.toRefund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), null);
     }
 
     boolean wasInReview() {
@@ -254,28 +240,14 @@ public record RefundHistory(
                 .orElse(now);
     }
 
-    /** How much longer the provider refuses all our calls because we called too often; zero if it does not. */
-    Duration lockOutLeft() {
-        return DatabaseClock.timeLeft(now, pauses.lockedOutUntil());
-    }
-
     /** Whether the provider may have carried out one of our sends. */
-    boolean maySendHavePaid() {
+    private boolean maySendHavePaid() {
         return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSendThatMayHaveArrived);
     }
 
     /** Whether a send under the refund's present key is neither declined nor proven failed. */
     boolean mayCurrentKeyHavePaid() {
         return !facts().undeclinedSendsThatMayHaveArrived().isEmpty() && !hasRetryableFailure();
-    }
-
-    /** Whether the provider has replied to a send that it has made or accepted the refund. */
-    boolean hasProviderAcceptedSend() {
-        return observations().stream()
-                .filter(reply -> reply.kind() == ReportSource.SEND)
-                .map(Observation::outcome)
-                .anyMatch(outcome ->
-                        outcome instanceof ProviderOutcome.Succeeded || outcome instanceof ProviderOutcome.Pending);
     }
 
     /**

@@ -117,8 +117,7 @@ final class RefundHistoryReader {
                         PROVIDER_CONTROLS.SENDS_PAUSED,
                         PROVIDER_CONTROLS.PAUSE_REASON,
                         PROVIDER_CONTROLS.CHANGED_AT,
-                        PROVIDER_CONTROLS.BREAKER_PROBE_AT,
-                        PROVIDER_CONTROLS.LOCKED_UNTIL)
+                        PROVIDER_CONTROLS.BREAKER_PROBE_AT)
                 .from(PAYMENTS)
                 .leftJoin(PROVIDER_CONTROLS)
                 .on(PROVIDER_CONTROLS.PROVIDER.eq(PAYMENTS.PROVIDER))
@@ -159,7 +158,7 @@ final class RefundHistoryReader {
                 changedAt = batch.get(BATCHES.CHANGED_AT);
             }
         }
-        return new RefundHistory.Pauses(pauseReason, gate, changedAt, controls.get(PROVIDER_CONTROLS.LOCKED_UNTIL));
+        return new RefundHistory.Pauses(pauseReason, gate, changedAt);
     }
 
     private static boolean isRetryingSend(RefundJobsRecord job) {
@@ -168,8 +167,7 @@ final class RefundHistoryReader {
         return job.getNextAction() == NextAction.SEND
                 && stop != null
                 && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
-                && !Wait.isAboutPayment(stop)
-                && stop != StopReason.TOTAL_DIFFERS;
+                && !Wait.isAboutPayment(stop);
     }
 
     static List<RefundHistory.Claim> claims(DSLContext sql, RefundJobsRecord job) {
@@ -195,7 +193,6 @@ final class RefundHistoryReader {
                 call,
                 row.getDetail(),
                 Duration.ofMillis(Objects.requireNonNullElse(row.getRetryAfterMs(), 0L)),
-                row.getRefundedMinor() != null,
                 row.getEndedAs() == TransitionCause.REVIEW);
     }
 

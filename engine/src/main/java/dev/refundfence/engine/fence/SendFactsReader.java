@@ -14,7 +14,6 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
@@ -67,9 +66,7 @@ final class SendFactsReader {
                         Holds.lacksApproval(refund),
                         history.isCancelRequested(),
                         row.getApprovalRequired() || history.wasInReview() || row.getDoubtClearedEpoch() > 0,
-                        history.wasInReview() ? overruledStopReasons(refund) : Set.of(),
-                        facts.isDeclineUnexplained()
-                                && history.reviewReasonOfLastRefusal() == ReviewReason.REFUSAL_UNCLEAR),
+                        history.wasInReview() ? overruledStopReasons(refund) : Set.of()),
                 new SendFacts.Payment(
                         books,
                         Disputes.isDisputed(refund.payment.row()),

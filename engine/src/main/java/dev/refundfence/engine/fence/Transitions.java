@@ -7,7 +7,6 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentListener.Change;
-import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.MetricEvent;
@@ -110,29 +109,8 @@ public final class Transitions {
         if (!refund.save(statement)) {
             return false;
         }
-        releaseNextRefundOfPayment(refund, transition);
         appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
         return true;
-    }
-
-    /**
-     * A provider without idempotency keys gets one refund of a payment at a time. Lifts the hold on the next one when this one closes, or
-     * none of its sends can have paid.
-     */
-    private static void releaseNextRefundOfPayment(LockedRefund refund, RefundTransitions.Row transition) {
-        RefundState from = Objects.requireNonNull(transition.from());
-        RefundHistory history = refund.history();
-        if (history.wasSentWithoutIdempotencyKey()
-                && !from.isClosed()
-                && (transition.to().isClosed() || !history.maySendHavePaid())) {
-            refund.payment.note(Change.RECORDS);
-            // While this refund was open, a rise of the refunded total that the provider shows could have been its
-            // send, and was not recorded as somebody else's refund. That send may also still be executed. So fetch the
-            // payment again.
-            if (transition.to() != RefundState.SUCCEEDED && history.maySendHavePaid()) {
-                PaymentReads.requestAndStopSends(refund.payment);
-            }
-        }
     }
 
     /**

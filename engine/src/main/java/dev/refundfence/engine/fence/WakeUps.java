@@ -117,7 +117,6 @@ public final class WakeUps implements PaymentListener {
             return switch (hold) {
                 case APPROVAL -> sameDebt.hasLostDisputeSinceAcceptance();
                 case DISPUTED -> !disputed || sameDebt.hasLostDisputeSinceAcceptance();
-                case TURN -> disputed || !books.isBlockedByRefundInFlight(sameDebt.refund());
                 case WEBHOOK_GAP -> false;
             };
         }
@@ -129,12 +128,11 @@ public final class WakeUps implements PaymentListener {
                 case DISPUTED -> !disputed;
                 case OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, REFUNDED_OUTSIDE ->
                     !SendRules.stopsByBooks(sameDebt).contains(reason);
-                case REFUNDS_UNEXPLAINED, TOTAL_DIFFERS, OTHER_REFUND_PENDING ->
-                    isRegisteredAnew || changes.contains(Change.PAID_OUT);
+                case REFUNDS_UNEXPLAINED -> isRegisteredAnew || changes.contains(Change.PAID_OUT);
                 case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(Change.CAPTURE);
                 case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> isRegisteredAnew;
-                // Also CAPTURED_LESS and CAPTURED_MORE: a caller that gave the payment in euros for cents has probably
-                // done so for the refund too.
+                // Also CAPTURED_LESS: a caller that gave the payment in the wrong unit has probably done so for the
+                // refund too.
                 default -> false;
             };
         }

@@ -79,10 +79,6 @@ public final class EvidenceInbox {
         record Duplicate() implements InboxAnswer {}
     }
 
-    public RefundedTotals refundedTotals() {
-        return new RefundedTotals(transactions);
-    }
-
     /**
      * Returns what to store of a seller's webhook. Reads without a lock.
      *

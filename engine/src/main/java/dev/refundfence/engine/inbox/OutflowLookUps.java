@@ -11,7 +11,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Backoff;
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -29,7 +28,6 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.SendRequest;
@@ -248,9 +246,6 @@ public final class OutflowLookUps {
         Outflow outflow = claim.outflow();
         storeIfNewestClaim(claim, null, locked -> {
             LockedPayment payment = Objects.requireNonNull(locked.payment());
-            if (outflow.kind() == OutflowKind.REFUND) {
-                return statusFromTotal(locked, Objects.requireNonNull(shown.total()), payment.books(), contract);
-            }
             // An unexplained outflow is an amount that the provider reported without a refund or dispute. Once the read
             // lists that refund or dispute, which gets its own outflow, reverse the unexplained one, or the money would
             // count twice.
@@ -291,31 +286,6 @@ public final class OutflowLookUps {
         return disputes.stream()
                 .anyMatch(dispute -> awaits.test(dispute.id())
                         || (awaits.test(PaymentHint.ANY_DISPUTE) && dispute.status() != Dispute.Status.WON));
-    }
-
-    /**
-     * For a provider without idempotency keys, which may show only a refunded total. A total that covers all refunds in our records shows
-     * that this one is still paid. If it is lower, any of them may have come back, so this one is marked as doubtful.
-     */
-    private static OutflowStatus statusFromTotal(
-            LockedOutflow locked, RefundedTotal total, PaymentBooks books, ProviderContract contract) {
-        Outflow outflow = locked.outflow();
-        OutflowStatus status = outflow.status();
-        long booked = DifferenceRules.expectedTotal(books);
-        boolean isTotalStable = !books.hasRefundInFlightWithoutKey() && !total.pending();
-        if (total.listed().containsKey(outflow.reference())
-                || (isTotalStable && outflow.isConfirmed() && total.minor() >= booked)) {
-            return status.afterFound(Status.SUCCEEDED, true, contract, locked.now());
-        }
-        // An unconfirmed refund, such as a settlement file's line, does not exist if our other records explain the
-        // whole total.
-        if (isTotalStable && !outflow.isConfirmed() && total.minor() == booked) {
-            return status.afterNotFound(outflow.source().isSettlementFileOrOperator(), contract, locked.now());
-        }
-        return (isTotalStable && outflow.isConfirmed()
-                        ? status.afterHint(Status.UNKNOWN, false, true, locked.now())
-                        : status)
-                .afterUnansweredLookUp(contract, locked.now());
     }
 
     /** Ends a look-up whose id is probably no refund: Stripe, for example, also lists the uncaptured rest of a payment as a refund. */

@@ -11,7 +11,6 @@ import dev.refundfence.engine.books.LockedOutflow;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -27,11 +26,9 @@ import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.AccountTerms;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
@@ -79,7 +76,6 @@ final class EarlierRefundImporter {
     private final LockedPayment payment;
     private final DeclaredHistory history;
     private final PaymentRead.@Nullable Described read;
-    private final @Nullable RefundedTotal total;
     private final Map<String, ReportedRefund> listedByRefundId = new HashMap<>();
     private final Map<String, KnownRefund> storedOrListedByRefundId;
     private final boolean hasNoRefundRequest;
@@ -89,16 +85,12 @@ final class EarlierRefundImporter {
         this.payment = payment;
         this.history = history;
         this.read = history.read();
-        this.total = read == null ? null : read.total();
         this.storedOrListedByRefundId = storedRefundsById(payment, read != null);
         this.hasNoRefundRequest = payment.allBooks().hasNoRefundRequestToUs();
         history.listed().stream()
                 .filter(entry -> entry.refund() != null)
                 .forEach(entry -> addRefundListedByProvider(
                         Objects.requireNonNull(entry.refund()), operationKeyIfSentByUs(entry)));
-        if (total != null) {
-            total.listed().forEach((id, minor) -> addRefundListedByProvider(succeededReport(id, minor, null), null));
-        }
     }
 
     /** Returns whether the payment's records have changed. */
@@ -182,16 +174,9 @@ final class EarlierRefundImporter {
     }
 
     private boolean importAll() {
-        // A provider without idempotency keys shows only a refunded total, in which a send of ours that is under way
-        // would look like a declared refund.
-        if (payment.allBooks().hasRefundInFlightWithoutKey()) {
-            throw new RefusedException(
-                    RefusalCode.PROVIDER_UNAVAILABLE,
-                    "earlier_refunds: a refund of this payment is being sent; repeat this request when it has ended");
-        }
-        long before = DifferenceRules.expectedTotal(payment.allBooks());
-        long givenBackBefore = before + declaredTransfersMinor();
-        Map<Integer, KnownRefund> matches = matchDeclared();
+        long givenBackBefore = givenBackMinor();
+        Map<Integer, KnownRefund> matches = HistoryMatching.match(
+                history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
         boolean changed = false;
         for (int i = 0; i < history.declared().size(); i++) {
             String field = "earlier_refunds[" + i + "]";
@@ -200,15 +185,10 @@ final class EarlierRefundImporter {
                 changed |= importOneRefund(field, refund, matches.get(i));
             }
         }
-        long after = DifferenceRules.expectedTotal(payment.allBooks());
-        long givenBack = after + declaredTransfersMinor();
+        long givenBack = givenBackMinor();
         if (givenBack > givenBackBefore && givenBack > payment.row().getCapturedMinor()) {
             throw invalid("earlier_refunds: with them " + money(givenBack) + " would be refunded of "
                     + money(payment.row().getCapturedMinor()) + "; check their amounts, or raise captured_minor");
-        }
-        if (after > before && total != null && after > total.minor()) {
-            throw invalid("earlier_refunds: with them " + money(after) + " would be refunded, but the provider shows "
-                    + money(total.minor()) + "; name only refunds that it has made" + OR_PAID_ANOTHER_WAY);
         }
         return changed;
     }
@@ -240,18 +220,15 @@ final class EarlierRefundImporter {
         return false;
     }
 
-    private Map<Integer, KnownRefund> matchDeclared() {
-        return HistoryMatching.match(
-                history.declared(), payment.row().getCurrency(), storedOrListedByRefundId.values());
-    }
-
-    private long declaredTransfersMinor() {
+    /** The sum of the confirmed refunds and the declared transfers. */
+    private long givenBackMinor() {
         PaymentBooks books = payment.allBooks();
-        return books.outflows().stream()
+        long declaredTransfersMinor = books.outflows().stream()
                 .filter(outflow ->
                         outflow.kind() == OutflowKind.TRANSFER && outflow.isConfirmed() && isDeclared(outflow))
                 .mapToLong(books::countedMinor)
                 .sum();
+        return books.paidOrPendingRefundsMinor() + declaredTransfersMinor;
     }
 
     /**
@@ -272,29 +249,10 @@ final class EarlierRefundImporter {
         if (new OperationKey(key).equals(history.requestKey())) {
             return true;
         }
-        boolean isShownByProvider =
-                (match != null && match.hasProviderId()) || (total != null && explainsRefundedTotal(total));
+        boolean isShownByProvider = match != null && match.hasProviderId();
         Instant requestedAt = requested == null ? payment.lockedAt : requested.getCreatedAt();
         return !isShownByProvider
                 && (refund.refundedAt() == null || refund.refundedAt().isAfter(requestedAt.minus(SURELY_BEFORE_TODAY)));
-    }
-
-    /** Whether the declared refunds, with those that we have sent, leave nothing of the provider's refunded total unexplained. */
-    private boolean explainsRefundedTotal(RefundedTotal shown) {
-        List<String> declaredToo =
-                matchDeclared().values().stream().map(KnownRefund::reference).toList();
-        PaymentBooks books = payment.allBooks();
-        long sentMinor = books.outflows().stream()
-                .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed())
-                .filter(outflow -> outflow.paysRefundId() != null && !outflow.assigned() && !isDeclared(outflow))
-                .filter(outflow -> !declaredToo.contains(outflow.reference()))
-                .mapToLong(books::countedMinor)
-                .sum();
-        long declaredMinor = history.declared().stream()
-                .filter(refund -> !refund.wasPaidAnotherWay())
-                .mapToLong(EarlierRefund::amountMinor)
-                .sum();
-        return sentMinor + declaredMinor >= shown.minor();
     }
 
     /**
@@ -358,16 +316,8 @@ final class EarlierRefundImporter {
             String field, EarlierRefund refund, @Nullable KnownRefund match, @Nullable RefundJobsRecord requested) {
         Instant at = refund.refundedAt();
         Money amount = money(refund.amountMinor());
-        AccountTerms account = history.contract().account();
         if (at != null && at.isAfter(payment.lockedAt.plus(MAX_FUTURE_OFFSET))) {
             throw invalid(field + ".refunded_at is in the future; give the time at which the refund was made");
-        }
-        if (account.onlyRefunder()
-                && !refund.wasPaidAnotherWay()
-                && (at == null || at.isAfter(account.onlyRefunderSince()))) {
-            throw invalid(field
-                    + ".refunded_at must be given, and be before the provider's setting only-refunder-since; set that"
-                    + " to a time after the last refund of any other system" + OR_PAID_ANOTHER_WAY);
         }
         if (requested != null && !requested.getPaymentId().equals(payment.row().getPaymentId())) {
             throw invalid(field + ".operation_key names a refund of payment " + requested.getPaymentId()
@@ -413,9 +363,7 @@ final class EarlierRefundImporter {
 
     /** Whether the provider has listed all refunds of the payment. If it has not, a declared refund is believed without being listed. */
     private boolean isListComplete() {
-        return total == null
-                ? read != null && read.coverage() == PaymentRead.RefundCoverage.EXPLAINED
-                : !total.listed().isEmpty();
+        return read != null && read.coverage() == PaymentRead.RefundCoverage.EXPLAINED;
     }
 
     private boolean isOfAnotherPayment(OutflowsRecord row) {

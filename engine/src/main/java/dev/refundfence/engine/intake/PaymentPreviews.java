@@ -146,17 +146,10 @@ public final class PaymentPreviews {
         Payment payment = registrations.withStoredId(known, request, stored, true, found);
         PaymentIntake.requireNoConflict(known, payment);
         Registrations.requireAmountCaptured(request, payment);
-        Money stated = request.captured();
-        // Example: the file says 1,200 where the provider has 120,000, so its other amounts may be in the wrong unit
-        // too.
-        if (stated != null && !stated.equals(payment.captured()) && !registrations.showsCapturesAndRefunds(payment)) {
-            throw captureDiffers(payment.captured(), stated);
-        }
         Payment registered = known.find(payment.caller(), payment.paymentId())
                 .map(StoredPayment::payment)
                 .orElse(payment);
-        if (registered.captured().minor() < payment.captured().minor()
-                && (found == null || !registrations.showsCapturesAndRefunds(payment))) {
+        if (registered.captured().minor() < payment.captured().minor() && found == null) {
             throw new RefusedException(
                     RefusalCode.PAYMENT_CONFLICT,
                     "captured: the payment has " + registered.captured()
@@ -189,9 +182,6 @@ public final class PaymentPreviews {
         Money captured = payment.captured();
         if (!Registrations.isAtLeast(read.captured(), captured)) {
             throw captureDiffers(read.captured(), captured);
-        }
-        if (read.total() != null) {
-            return new Refunded(read.total().minor(), read.total().pending());
         }
         if (mustBeExact && read.coverage() != PaymentRead.RefundCoverage.EXPLAINED) {
             throw new RefusedException(

@@ -77,7 +77,7 @@ public final class Registrations {
         this.intake = new PaymentIntake(transactions);
         this.providers = providers;
         this.controls = new ProviderControls(transactions);
-        this.reader = new PaymentReader(providers, controls, new EvidenceInbox(transactions));
+        this.reader = new PaymentReader(providers, new EvidenceInbox(transactions));
         this.readQuota = new PaymentReadQuota(transactions);
         this.auditLog = new OperatorActions(transactions);
     }
@@ -262,13 +262,7 @@ public final class Registrations {
     public RegisterAnswer lookUpAndRegister(ValidPaymentRequest request, String operator) {
         return RegisterAnswer.catchingRefusal(() -> {
             ValidPaymentRequest.ProviderRef ref = request.providerRef();
-            // For a registered payment whose provider allows only one capture, keep the registered amount. A higher
-            // amount at the provider then means a wrong registration (such as dollars for cents), which must block
-            // refunds until the caller corrects it.
-            Payment shown = findPaymentVisibleToOperator(new Payment.ProviderRef(
-                            ref.provider(), requireGateway(ref).account(), ref.providerPaymentId()))
-                    .filter(registered -> !showsCapturesAndRefunds(registered))
-                    .orElseGet(() -> resolvePayment(request));
+            Payment shown = resolvePayment(request);
             Payment known = findPaymentVisibleToOperator(shown.providerRef()).orElse(null);
             String newId = hasCallerChosenId(request)
                     ? request.paymentId()
@@ -310,10 +304,9 @@ public final class Registrations {
     /** The provider's answer, which is not stored yet. Throws a {@link RefusedException} if it does not show the payment. */
     PaymentReader.Fetched fetchOrRefuse(Payment payment, List<String> furtherRefundIds) {
         String providerName = payment.providerRef().provider();
-        ProviderContract contract = providers.get(providerName).contract();
         PaymentReader.Fetched fetched = withinReadQuota(
                 providerName,
-                contract.looksUpByDifference() ? contract.requestsPerSend() : REQUESTS_PER_PAYMENT_READ,
+                REQUESTS_PER_PAYMENT_READ,
                 () -> reader.fetch(payment.query(0, null, null), furtherRefundIds));
         if (fetched.result().read() instanceof PaymentRead.NoAnswer missing) {
             throw refusalForFailedRead(providerName, payment.seller(), missing.notSent());
@@ -348,14 +341,13 @@ public final class Registrations {
 
     /**
      * Whether the provider shows this payment's captured amount and its single refunds, so that {@link #catchUp} can find a further
-     * capture. Providers that show only a refunded total capture a payment once.
+     * capture.
      */
     boolean showsCapturesAndRefunds(Payment stored) {
         ProviderGateway gateway = providers.find(stored.providerRef().provider());
         return gateway != null
                 && gateway.account().equals(stored.providerRef().account())
-                && gateway.contract().capabilities().readsPayment()
-                && !gateway.contract().looksUpByDifference();
+                && gateway.contract().capabilities().readsPayment();
     }
 
     /** Whether the provider can show a payment's refunds. Our ledger can, although it shows no payment. */
@@ -476,7 +468,7 @@ public final class Registrations {
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         }
-        requireSupportedAmount(providerName, gateway, captured);
+        requireSupportedAmount(gateway, captured);
         return new Payment(
                 request.caller(),
                 request.paymentId(),
@@ -516,18 +508,12 @@ public final class Registrations {
         }
     }
 
-    private static void requireSupportedAmount(String providerName, ProviderGateway gateway, Money captured) {
+    private static void requireSupportedAmount(ProviderGateway gateway, Money captured) {
         String currency = captured.currency();
         if (!Money.isCurrencyInUse(currency)) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_INVALID,
                     "currency must be one that is in use today, such as EUR; " + currency + " is not");
-        }
-        if (!gateway.supportsCurrency(currency)) {
-            throw new RefusedException(
-                    RefusalCode.BODY_INVALID,
-                    "currency: " + providerName + " is not supported in " + currency
-                            + "; see its page in docs/providers");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -552,9 +538,6 @@ public final class Registrations {
         } catch (IllegalArgumentException malformed) {
             throw new RefusedException(RefusalCode.BODY_INVALID, String.valueOf(malformed.getMessage()));
         } catch (PaymentReadException missing) {
-            if (missing.notSent().lockOut() != null) {
-                controls.recordLockOut(ref.provider(), missing.notSent().lockOut());
-            }
             throw refusalForFailedRead(ref.provider(), ref.seller(), missing.notSent());
         }
         if (found != null && !found.providerPaymentId().equals(ref.providerPaymentId())) {
@@ -592,9 +575,6 @@ public final class Registrations {
 
     /** Waits until the requests fit into that share of the rate limit. False if the wait would be too long, or is interrupted. */
     boolean awaitReadQuota(String providerName, double share, int requests) {
-        if (controls.lockOutLeft(providerName).isPositive()) {
-            return false;
-        }
         Optional<Duration> wait =
                 readQuota.reserve(providerName, share * currentRateLimit(providerName), requests, MAX_RATE_LIMIT_WAIT);
         try {

@@ -36,10 +36,7 @@ public record FirstAnswers(Transactions transactions, Supplier<@Nullable Standst
     private static final Condition SENDS_ARE_STOPPED = DSL.exists(DSL.selectOne()
             .from(PROVIDER_CONTROLS)
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-            .and(DSL.or(
-                    PROVIDER_CONTROLS.SENDS_PAUSED.isTrue(),
-                    PROVIDER_CONTROLS.BREAKER_OPENED_AT.isNotNull(),
-                    PROVIDER_CONTROLS.LOCKED_UNTIL.gt(DatabaseClock.NOW))));
+            .and(DSL.or(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue(), PROVIDER_CONTROLS.BREAKER_OPENED_AT.isNotNull())));
 
     private static final Condition BATCH_IS_STOPPED = DSL.exists(DSL.selectOne()
             .from(BATCHES)

@@ -6,17 +6,14 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.DisputeReports;
-import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.provider.AccountTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
@@ -58,7 +55,7 @@ public record PaymentQueries(Transactions transactions) {
         });
     }
 
-    /** A payment that operators should look at. {@code at}: the time of the dispute report or refund for which it is flagged. */
+    /** A payment that operators should look at. {@code at}: the time of the dispute report for which it is flagged. */
     public record FlaggedPayment(String caller, String paymentId, Instant at) {}
 
     /**
@@ -80,20 +77,6 @@ public record PaymentQueries(Transactions transactions) {
                 .orderBy(lastReport)
                 .limit(MAX_ROWS)
                 .fetch(Records.mapping(FlaggedPayment::new)));
-    }
-
-    /**
-     * The payment with the newest refund that somebody else made, although the setting {@code only-refunder} says that only we refund on
-     * this account. Null if there is no such refund, or the setting is off.
-     */
-    public @Nullable FlaggedPayment onlyRefunderViolation(String provider, String account, AccountTerms terms) {
-        return transactions
-                .read(sql -> Optional.ofNullable(
-                        terms.onlyRefunder()
-                                ? Outflows.newestRefundNotSentByUs(sql, provider, account, terms.onlyRefunderSince())
-                                : null))
-                .map(refund -> new FlaggedPayment(refund.getCaller(), refund.getPaymentId(), refund.getConfirmedAt()))
-                .orElse(null);
     }
 
     private static List<DisputeReport> disputes(DSLContext sql, PaymentsRecord payment) {

@@ -69,11 +69,7 @@ public record RefundDetails(
         }
     }
 
-    /**
-     * A worker's exclusive right to make one call for the refund, and how that ended: a row of {@code refund_attempts}. At a provider
-     * without idempotency keys, {@code refundedMinor} is the total that the provider then showed as refunded from the payment, and
-     * {@code paymentRead} is that reply. Otherwise both are null.
-     */
+    /** A worker's exclusive right to make one call for the refund, and how that ended: a row of {@code refund_attempts}. */
     public record Claim(
             long attempt,
             String kind,
@@ -82,9 +78,7 @@ public record RefundDetails(
             @Nullable String outcome,
             @Nullable Instant endedAt,
             @Nullable String endedAs,
-            String worker,
-            @Nullable Long refundedMinor,
-            @Nullable String paymentRead) {}
+            String worker) {}
 
     /**
      * A provider's report, such as a reply or a webhook: a row of {@code provider_observations}. {@code payload} is cut after

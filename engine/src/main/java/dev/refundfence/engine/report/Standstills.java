@@ -85,9 +85,8 @@ public record Standstills(
             Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_ERROR);
 
     private static final List<StopReason> REFUND_SPECIFIC_STOP_REASONS = Arrays.stream(StopReason.values())
-            .filter(stop -> stop == StopReason.TURN_TAKEN
-                    || (!OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
-                            && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW))
+            .filter(stop -> !OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
+                    && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW)
             .toList();
 
     /** One account's standstill. {@code example}: one of the refunds that wait. */
@@ -230,10 +229,6 @@ public record Standstills(
         if (controls != null && controls.getSendsPaused()) {
             return StandstillCause.PAUSED;
         }
-        if (controls != null
-                && DatabaseClock.timeLeft(now, controls.getLockedUntil()).isPositive()) {
-            return StandstillCause.LOCKED_OUT;
-        }
         if (!account.name().equals(configuredAccountOf.apply(account.provider()))) {
             return StandstillCause.NOT_CONFIGURED;
         }
@@ -304,11 +299,8 @@ public record Standstills(
                     || claims.stream().anyMatch(QueuedRefund::isUnanswered);
         }
 
-        // At a provider without idempotency keys, a look-up reads the payment's refunded total. Getting that total
-        // counts as an answer, even if the refund's outcome is still unknown.
         private static boolean isUnanswered(RefundAttemptsRecord claim) {
-            return claim.getOutcome() == OutcomeKind.UNKNOWN
-                    && (claim.getKind() == NextAction.SEND || claim.getRefundedMinor() == null);
+            return claim.getOutcome() == OutcomeKind.UNKNOWN;
         }
     }
 

@@ -267,11 +267,8 @@ final class DecisionFactsReader {
                 history.reviewReasonOfLastRefusal(),
                 row.getSentRequest(),
                 toSendHistory(history),
-                history.observations().stream()
-                        .map(seen -> new RefundUnderReview.Report(seen.id(), seen.outcome(), seen.providerRefundId()))
-                        .toList(),
+                history.observations().size(),
                 !history.unread().isEmpty(),
-                related.lastRefundedTotal(row),
                 toApproval(row, related));
     }
 

@@ -3,7 +3,6 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.schema.Tables.CASES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
@@ -11,7 +10,6 @@ import static dev.refundfence.engine.schema.Tables.SETTLEMENT_LINES;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.review.rules.RefundUnderReview;
 import dev.refundfence.engine.review.rules.StoredProposal;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
@@ -43,7 +41,6 @@ final class RelatedRows {
     private final Map<Payment.ProviderRef, List<DisputeReportsRecord>> disputeReports;
     private final Map<String, List<ReviewResolutionsRecord>> resolutionsByPayment;
     private final Map<Long, List<String>> approvedDigests;
-    private final Map<Long, List<RefundUnderReview.SeenTotal>> refundedTotals;
     private final Map<String, Integer> outflowWebhooks;
     private final Map<String, Integer> disputeLines;
 
@@ -75,7 +72,6 @@ final class RelatedRows {
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds), PaymentTables.IS_APPROVED_SEND)
                         .fetchGroups(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH);
-        refundedTotals = refunds.isEmpty() ? Map.of() : readRefundedTotals(sql, refundIds);
         Condition ofPayments = OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.in(paymentsAsSubjects));
         outflowWebhooks = paymentsAsSubjects.isEmpty() ? Map.of() : countOutflowWebhooks(sql, ofPayments);
         disputeLines = paymentsAsSubjects.isEmpty() ? Map.of() : countDisputeLines(sql, ofPayments);
@@ -98,17 +94,6 @@ final class RelatedRows {
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.in(refundIds))
                         .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
-    }
-
-    private static Map<Long, List<RefundUnderReview.SeenTotal>> readRefundedTotals(
-            DSLContext sql, List<Long> refundIds) {
-        return sql.selectFrom(REFUND_ATTEMPTS)
-                .where(REFUND_ATTEMPTS.JOB_ID.in(refundIds), REFUND_ATTEMPTS.REFUNDED_MINOR.isNotNull())
-                .orderBy(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
-                .fetchGroups(
-                        REFUND_ATTEMPTS.JOB_ID,
-                        attempt ->
-                                new RefundUnderReview.SeenTotal(attempt.getRefundedMinor(), attempt.getPaymentRead()));
     }
 
     private static Map<String, Integer> countOutflowWebhooks(DSLContext sql, Condition ofPayments) {
@@ -162,11 +147,6 @@ final class RelatedRows {
     /** What the approved proposals to send the refund have covered. */
     List<String> approvedDigests(RefundJobsRecord refund) {
         return approvedDigests.getOrDefault(refund.getId(), List.of());
-    }
-
-    RefundUnderReview.@Nullable SeenTotal lastRefundedTotal(RefundJobsRecord refund) {
-        List<RefundUnderReview.SeenTotal> totals = refundedTotals.get(refund.getId());
-        return totals == null ? null : totals.getLast();
     }
 
     /** Only for a payment that is itself a subject, like {@link #disputeLines}. */

@@ -141,13 +141,6 @@ record ResolutionEffects(
                         : before.afterOperatorDecision(state));
         EvidenceApplier.saveOutflow(
                 sql(), locked, outflow, proposed.resolution().word());
-        // A dashboard refund may duplicate this transfer. A provider without idempotency keys sends no webhook for
-        // dashboard refunds, so schedule fetching the payment from that provider.
-        if (outflow.outflow().kind() == OutflowKind.TRANSFER
-                && state == OutflowState.CONFIRMED
-                && rules.contract().looksUpByDifference()) {
-            PaymentReads.requestAndStopSends(payment());
-        }
     }
 
     private void applyToRefund(LockedRefund refund, String actor) {
@@ -212,7 +205,6 @@ record ResolutionEffects(
         if (outflow.outflow().status().proven() == null) {
             outflow.setAmount(moved);
         }
-        Outflows.takeOutOfRise(payment(), outflow, row);
         OutflowStatus booked = outflow.outflow().status().afterOperatorsAssignToRefund(outflow.now());
         // Where refunds cannot be looked up (Adyen), this decision replaces the provider's status "pending". Otherwise
         // a refund whose success webhook was lost would stay pending for ever.

@@ -438,7 +438,7 @@ public final class Resolutions {
             return refused;
         }
         PaymentQuery query = reads.requiredQuery(resolution, isApproval);
-        // A bulk decision fetches no payments: hundreds of calls at once could make the provider lock us out.
+        // A bulk decision fetches no payments: hundreds of calls at once could exceed the provider's rate limit.
         if (query != null && mode == DecisionMode.BULK) {
             return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
         }

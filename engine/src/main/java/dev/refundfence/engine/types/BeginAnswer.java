@@ -1,7 +1,6 @@
 package dev.refundfence.engine.types;
 
 import dev.refundfence.provider.PaymentQuery;
-import dev.refundfence.provider.SendContext;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 
@@ -12,7 +11,7 @@ import dev.refundfence.provider.StopReason;
 public sealed interface BeginAnswer {
 
     /** The call may be made now, with the data that was read from the refund's locked row. */
-    record Begun(SendRequest send, SendContext sending) implements BeginAnswer {}
+    record Begun(SendRequest send) implements BeginAnswer {}
 
     /**
      * The worker must fetch the payment from its provider, and repeat begin-call with that answer and this {@code readVersion}. The answer

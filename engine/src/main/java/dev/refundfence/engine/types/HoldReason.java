@@ -9,8 +9,6 @@ import dev.refundfence.core.LowerCaseEnum;
 public enum HoldReason implements LowerCaseEnum {
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
     APPROVAL("it is sent when an operator has approved it"),
-    /** Another refund of the payment is in flight, and the provider has no idempotency keys to tell two refunds apart. */
-    TURN("it is sent when the payment's other refund has ended, because this provider cannot tell two apart"),
     /** A database failover may have lost reports of a chargeback, a refund or a failure that fetching the payment would not show. */
     WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
 

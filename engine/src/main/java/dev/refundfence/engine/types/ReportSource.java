@@ -6,10 +6,6 @@ import dev.refundfence.core.LowerCaseEnum;
 public enum ReportSource implements LowerCaseEnum {
     SEND,
     LOOKUP,
-    /** Our refund request got no answer, and the provider's refunded total has risen by its amount. */
-    INFERRED,
-    /** A rise of the refunded total at a provider without idempotency keys. It may be the sum of several refunds. */
-    TOTAL,
     EVENT,
     /** A webhook that says that a bank has taken money back, but not how much. We expect to find a dispute for it. */
     BANK,

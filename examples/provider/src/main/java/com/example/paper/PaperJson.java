@@ -26,7 +26,7 @@ final class PaperJson {
         };
         return new ParsedRefund(
                 json.string("id"),
-                json.isString("reference") ? json.string("reference") : null,
+                null, // Paper has no idempotency key to show.
                 json.string("payment"),
                 new Money(cents, currency),
                 status,

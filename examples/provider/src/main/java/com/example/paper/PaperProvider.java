@@ -1,13 +1,10 @@
 package com.example.paper;
 
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.ProviderContract.Alphabet;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.provider.ProviderContract.HttpLimits;
 import dev.refundfence.provider.ProviderContract.KeyPromise;
 import dev.refundfence.provider.ProviderContract.LookupPromise;
-import dev.refundfence.provider.ProviderContract.LookupWay;
-import dev.refundfence.provider.ProviderContract.Resend;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ProviderType;
@@ -17,7 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The example adapter, for an invented provider named Paper. Its only provider-specific setting is {@code api-key}. */
+/**
+ * The example adapter, for an invented provider named Paper. Its only provider-specific setting is {@code api-key}.
+ *
+ * <p>Paper has no idempotency keys and no way to look a refund up. So a request that may have reached it is never sent again: if its
+ * response is lost, the refund goes to manual review, and an operator checks Paper's dashboard.
+ */
 public final class PaperProvider implements ProviderType {
 
     @Override
@@ -25,15 +27,16 @@ public final class PaperProvider implements ProviderType {
         return "paper";
     }
 
-    /** Whatever is not promised here keeps the safe value of {@code NO_GUARANTEES}. */
+    /**
+     * Whatever is not promised here keeps the safe value of {@code NO_GUARANTEES}, which has no idempotency key and no lookup. If your
+     * provider has them, add a {@code KeyPromise} and a {@code LookupPromise}, and lost responses will be resolved without an operator.
+     */
     @Override
     public ProviderContract contract() {
         return ProviderContract.NO_GUARANTEES
-                .with(new KeyPromise(Alphabet.LETTERS_AND_DIGITS, 20, Duration.ofDays(30), Resend.REPLAYS_ACCEPTED))
-                .with(new LookupPromise(
-                        List.of(LookupWay.MERCHANT_REFERENCE), Duration.ofSeconds(1), 2, Duration.ofMinutes(1), 1))
                 .with(new HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(30), 10))
-                .with(new Capabilities(false, true, Map.of()));
+                // A signed webhook is trusted, because no lookup could confirm it. Partial refunds are allowed.
+                .with(new Capabilities(true, true, Map.of()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package com.example.paper;
 
 import static dev.refundfence.provider.testkit.RawServer.answering;
 
-import dev.refundfence.provider.ProviderContract.LookupWay;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.provider.testkit.ProviderSuite;
 import dev.refundfence.provider.testkit.RawServer.Reaction;
@@ -40,16 +39,6 @@ class PaperSuiteTest extends ProviderSuite {
     }
 
     @Override
-    protected Reaction found(LookupWay way, RefundCase reported) {
-        return reply(reported);
-    }
-
-    @Override
-    protected Reaction notFound(LookupWay way) {
-        return answering(404, "{\"error\":\"no such refund\"}");
-    }
-
-    @Override
     protected String webhookSecret() {
         return "a secret";
     }
@@ -67,7 +56,7 @@ class PaperSuiteTest extends ProviderSuite {
 
     private String refund(RefundCase reported) {
         String done = """
-                {"id":"r7","reference":"%s","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(sendRequest().providerKey(), PERSONAL_DATA);
+                {"id":"r7","payment":"pay-1","cents":1500,"currency":"EUR","state":"paid","to":"%s"}""".formatted(PERSONAL_DATA);
         return switch (reported) {
             case DONE -> done;
             case PENDING -> done.replace("paid", "in_the_tray");

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param key our idempotency key of the refund that is about to be sent; null if there is none, as before a bank transfer
  * @param knownRefundedMinor the sum, in minor units, of the payment's refunds that our records have as confirmed. If this and the
  *     provider's total are both zero, the adapter need not list the refunds. With null it must list them
- * @param registeredAmount the payment's amount as the calling service has registered it with us; null if unknown
  * @param seller the seller's account that holds the payment; null for the merchant's own payment
  * @param callerFields those of the refund that is about to be sent; empty if there is none
  */
@@ -24,7 +23,6 @@ public record PaymentQuery(
         Money amount,
         @Nullable ProviderKey key,
         @Nullable Long knownRefundedMinor,
-        @Nullable Money registeredAmount,
         @Nullable String seller,
         SendRequest.CallerFields callerFields) {
 
@@ -35,8 +33,7 @@ public record PaymentQuery(
             String providerPaymentId,
             Money amount,
             @Nullable ProviderKey key,
-            @Nullable Long knownRefundedMinor,
-            @Nullable Money registeredAmount) {
+            @Nullable Long knownRefundedMinor) {
         this(
                 provider,
                 account,
@@ -44,33 +41,12 @@ public record PaymentQuery(
                 amount,
                 key,
                 knownRefundedMinor,
-                registeredAmount,
                 null,
                 SendRequest.CallerFields.NONE);
     }
 
-    /** For a provider that finds a payment without being told its amount. */
-    public PaymentQuery(
-            String provider,
-            String account,
-            String providerPaymentId,
-            Money amount,
-            @Nullable ProviderKey key,
-            @Nullable Long knownRefundedMinor) {
-        this(provider, account, providerPaymentId, amount, key, knownRefundedMinor, null);
-    }
-
     /** A copy for the send of a refund with these fields. */
     public PaymentQuery withCallerFields(SendRequest.CallerFields fields) {
-        return new PaymentQuery(
-                provider,
-                account,
-                providerPaymentId,
-                amount,
-                key,
-                knownRefundedMinor,
-                registeredAmount,
-                seller,
-                fields);
+        return new PaymentQuery(provider, account, providerPaymentId, amount, key, knownRefundedMinor, seller, fields);
     }
 }

@@ -26,8 +26,6 @@ public sealed interface PaymentRead {
      * @param disputeOpen whether the payment has a dispute that is not decided
      * @param hint the provider's refunded total if its own list of refunds adds up to less, so that we go on looking for the missing
      *     refunds; else null
-     * @param total the provider's refunded total; null unless that is our only way to look a refund up
-     *     ({@link ProviderContract#looksUpByDifference})
      * @param split how a marketplace has shared the payment with a seller
      */
     record Described(
@@ -36,48 +34,29 @@ public sealed interface PaymentRead {
             boolean disputeOpen,
             RefundCoverage coverage,
             @Nullable PaymentHint hint,
-            @Nullable RefundedTotal total,
             Split split,
             Capture capture)
             implements PaymentRead {
 
-        /** For a payment that is captured, unless its {@code total} says otherwise. */
+        /** For a payment that is captured. */
         public Described(
                 Money captured,
                 @Nullable String unsupported,
                 boolean disputeOpen,
                 RefundCoverage coverage,
                 @Nullable PaymentHint hint,
-                @Nullable RefundedTotal total,
                 Split split) {
-            this(
-                    captured,
-                    unsupported,
-                    disputeOpen,
-                    coverage,
-                    hint,
-                    total,
-                    split,
-                    total == null ? Capture.DONE : total.capture());
+            this(captured, unsupported, disputeOpen, coverage, hint, split, Capture.DONE);
         }
 
         /** For a payment of which no money has arrived, so that it has neither refunds nor disputes. */
         public static Described uncollected(Money expected, Capture capture) {
-            return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, null, Split.NONE, capture);
+            return new Described(expected, null, false, RefundCoverage.EXPLAINED, null, Split.NONE, capture);
         }
 
-        /**
-         * For a provider without idempotency keys. Leaves {@code coverage} unexplained: the application checks {@code total} itself.
-         *
-         * @param amount the payment's amount, even if it is not captured yet
-         */
-        public Described(Money amount, RefundedTotal total) {
-            this(amount, null, false, RefundCoverage.UNEXPLAINED, null, total, Split.NONE);
-        }
-
-        /** For a provider that lists refunds with their idempotency keys, without a {@code hint} or a marketplace seller. */
+        /** For a captured payment without a {@code hint} or a marketplace seller. */
         public Described(Money captured, @Nullable String unsupported, boolean disputeOpen, RefundCoverage coverage) {
-            this(captured, unsupported, disputeOpen, coverage, null, null, Split.NONE);
+            this(captured, unsupported, disputeOpen, coverage, null, Split.NONE);
         }
     }
 

@@ -61,11 +61,6 @@ public final class PaymentReadException extends Exception {
         return notReadBecause(ProviderOutcome.Unknown.unreadable(field).why(), null);
     }
 
-    /** For a payment whose remaining amount at the provider contradicts its refunds. {@code shown} quotes the provider's figures. */
-    public static PaymentReadException totalsDisagree(String shown) {
-        return new PaymentReadException(new NotSent(StopReason.TOTAL_DIFFERS, shown, null));
-    }
-
     private static PaymentReadException notReadBecause(String why, @Nullable Duration retryAfter) {
         return new PaymentReadException(new NotSent("the payment could not be read: " + why, retryAfter));
     }

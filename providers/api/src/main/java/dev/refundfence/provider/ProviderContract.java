@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * @param key how the provider treats our idempotency key
  * @param timeLimits how often and how long a pending or unknown refund is looked up
  * @param capabilities whether we can rely on the provider's webhooks, and which amounts it takes
- * @param account when the provider's daily batch keeps us from sending, and who else refunds on the merchant's account
  * @param fields what a caller may add to a refund for this provider
  */
 public record ProviderContract(
@@ -31,41 +30,22 @@ public record ProviderContract(
         TimeLimits timeLimits,
         HttpLimits httpLimits,
         Capabilities capabilities,
-        AccountTerms account,
         RefundFields fields) {
 
-    /**
-     * A contract that finds refunds only by the rise of the payment's refunded total ({@link LookupWay#DIFFERENCE}) must have no other way
-     * to look them up, must set {@code readsPayment}, and must not allow resends. Only such a contract may set {@code onlyRefunder}.
-     */
-    public ProviderContract {
-        boolean byDifference = lookup.ways().contains(LookupWay.DIFFERENCE);
-        if (byDifference
-                && (lookup.ways().size() > 1
-                        || !capabilities.readsPayment()
-                        || key.resend().isAllowed())) {
-            throw new IllegalArgumentException(
-                    "contract.lookup-ways: the difference is the only way of a provider whose payment is read, and that allows no resend");
-        }
-        if (account.onlyRefunder() && !byDifference) {
-            throw new IllegalArgumentException(
-                    "contract.only-refunder must not be set, because this provider's refunds are not found by a difference");
-        }
-    }
-
-    /** For an account without a daily batch, on which others may refund too. */
+    /** For a provider that takes no further fields with a refund. */
     public ProviderContract(
             KeyPromise key,
             LookupPromise lookup,
             TimeLimits timeLimits,
             HttpLimits httpLimits,
             Capabilities capabilities) {
-        this(key, lookup, timeLimits, httpLimits, capabilities, AccountTerms.DEFAULT, RefundFields.NONE);
+        this(key, lookup, timeLimits, httpLimits, capabilities, RefundFields.NONE);
     }
 
     /**
      * The assumptions for a provider whose documentation says nothing: no idempotency key, no look-up, a request may still execute an hour
-     * after it was sent, a look-up must confirm each webhook, full refunds only.
+     * after it was sent, a look-up must confirm each webhook, full refunds only. With these, a request that may have been executed is never
+     * sent again, and a refund whose outcome is still unknown after {@code unknownFor} goes to manual review.
      */
     public static final ProviderContract NO_GUARANTEES = new ProviderContract(
             new KeyPromise(Alphabet.LETTERS_AND_DIGITS, ProviderKey.MIN_LENGTH, Duration.ZERO, Resend.NO_KEY),
@@ -79,31 +59,27 @@ public record ProviderContract(
             new Capabilities(false, false, Map.of()));
 
     public ProviderContract with(KeyPromise promised) {
-        return new ProviderContract(promised, lookup, timeLimits, httpLimits, capabilities, account, fields);
+        return new ProviderContract(promised, lookup, timeLimits, httpLimits, capabilities, fields);
     }
 
     public ProviderContract with(LookupPromise promised) {
-        return new ProviderContract(key, promised, timeLimits, httpLimits, capabilities, account, fields);
+        return new ProviderContract(key, promised, timeLimits, httpLimits, capabilities, fields);
     }
 
     public ProviderContract with(TimeLimits promised) {
-        return new ProviderContract(key, lookup, promised, httpLimits, capabilities, account, fields);
+        return new ProviderContract(key, lookup, promised, httpLimits, capabilities, fields);
     }
 
     public ProviderContract with(HttpLimits promised) {
-        return new ProviderContract(key, lookup, timeLimits, promised, capabilities, account, fields);
+        return new ProviderContract(key, lookup, timeLimits, promised, capabilities, fields);
     }
 
     public ProviderContract with(Capabilities promised) {
-        return new ProviderContract(key, lookup, timeLimits, httpLimits, promised, account, fields);
-    }
-
-    public ProviderContract with(AccountTerms promised) {
-        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, promised, fields);
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, promised, fields);
     }
 
     public ProviderContract with(RefundFields declared) {
-        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, account, declared);
+        return new ProviderContract(key, lookup, timeLimits, httpLimits, capabilities, declared);
     }
 
     /** What the provider does when it receives the same idempotency key and parameters again. */
@@ -189,12 +165,7 @@ public record ProviderContract(
         /** By our key, which the provider keeps as its reference. */
         MERCHANT_REFERENCE,
         /** By listing the payment's refunds, and finding our key or the known refund id among them. */
-        LIST_BY_PAYMENT,
-        /**
-         * By how much the payment's {@link RefundedTotal} has risen since the send. The adapter only reads the payment,
-         * and we send one refund of a payment at a time (docs/explanation/providers-without-keys.md).
-         */
-        DIFFERENCE
+        LIST_BY_PAYMENT
     }
 
     /**
@@ -395,11 +366,6 @@ public record ProviderContract(
     /** Whether we can ask the provider what money has gone back to a payment's customer, by fetching the payment or listing its refunds. */
     public boolean canReadRefundsOfPayment() {
         return capabilities.readsPayment() || lookup.ways().contains(LookupWay.LIST_BY_PAYMENT);
-    }
-
-    /** Whether we can learn the outcome of a refund request only from the rise of the payment's refunded total at the provider. */
-    public boolean looksUpByDifference() {
-        return lookup.ways().contains(LookupWay.DIFFERENCE);
     }
 
     /** Whether a failed refund stays failed; false if the provider may execute it again under the same refund id. */

@@ -2,7 +2,6 @@ package dev.refundfence.provider;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.provider.ProviderContract.LookupWay;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -72,7 +71,7 @@ public interface ProviderGateway {
      *
      * @param providerPaymentId its id in the one form under which it is stored, whichever form was asked for
      * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
-     *     Zero for an unpaid or failed payment, except at a provider without idempotency keys
+     *     Zero for an unpaid or failed payment
      * @param refundedMinor what has gone back to the customer, in minor units. Null if that is not sure, as after a dispute or while a
      *     refund is pending; a batch's check then calls {@link #readPayment}
      * @param requests how many HTTP requests this answer took, which count against the rate limit
@@ -114,15 +113,6 @@ public interface ProviderGateway {
                     : new FoundPayment(providerPaymentId, captured);
         }
 
-        /** For a provider whose one reply also serves {@link #readPayment}. */
-        public static FoundPayment of(String providerPaymentId, PaymentRead.Described shown) {
-            RefundedTotal total = shown.total();
-            Long refunded = total == null || total.pending() || shown.capture() == Capture.ENDED
-                    ? null
-                    : Long.valueOf(total.minor());
-            return new FoundPayment(providerPaymentId, shown.captured(), refunded);
-        }
-
         public FoundPayment withRequests(int count) {
             return new FoundPayment(providerPaymentId, captured, refundedMinor, count);
         }
@@ -134,11 +124,6 @@ public interface ProviderGateway {
      */
     default @Nullable Money balance(String currency) {
         return null;
-    }
-
-    /** Whether the provider's payments can be in that ISO 4217 currency. Registrations in any other are refused. */
-    default boolean supportsCurrency(String currency) {
-        return true;
     }
 
     /**
@@ -165,18 +150,10 @@ public interface ProviderGateway {
     ProviderResult send(SendRequest send);
 
     /**
-     * The overload that the application calls. Override it if a request carries a timestamp, or if the provider needs a new idempotency key
-     * after each refusal.
-     */
-    default ProviderResult send(SendRequest send, SendContext sending) {
-        return send(send);
-    }
-
-    /**
      * Looks the refund up, using only {@code way}. If this payment cannot be searched that way, the outcome is {@code NotSent} with
      * {@link StopReason#NO_LOOK_UP}.
      *
-     * @param way one of the contract's; {@code PROVIDER_ID} only if {@code send.providerRefundId()} is set, and never {@code DIFFERENCE}
+     * @param way one of the contract's; {@code PROVIDER_ID} only if {@code send.providerRefundId()} is set
      */
     default ProviderResult lookUp(SendRequest send, LookupWay way) {
         return new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
@@ -284,25 +261,11 @@ public interface ProviderGateway {
      *
      * @param reply the parts of the reply to store as evidence; null if there was no reply
      * @param reports the refunds that a look-up has shown besides ours
-     * @param lockOut for how long the provider refuses all our calls, because we called too often; null if it does not
      */
-    record ProviderResult(
-            ProviderOutcome outcome,
-            @Nullable Reply reply,
-            List<ProviderEvent> reports,
-            @Nullable Duration lockOut) {
+    record ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
 
         public ProviderResult {
             reports = List.copyOf(reports);
-        }
-
-        /** Takes {@code lockOut} from the outcome if that is {@code NotSent}; else it is null. */
-        public ProviderResult(ProviderOutcome outcome, @Nullable Reply reply, List<ProviderEvent> reports) {
-            this(
-                    outcome,
-                    reply,
-                    reports,
-                    outcome instanceof ProviderOutcome.NotSent notSent ? notSent.lockOut() : null);
         }
 
         /** A result that reports no other refunds. */
@@ -320,7 +283,7 @@ public interface ProviderGateway {
                             || notSent.reason() == StopReason.SELLER_DISCONNECTED);
             return reply == null || isAboutCredentials
                     ? this
-                    : new ProviderResult(outcome, reply.withReason(text), reports, lockOut);
+                    : new ProviderResult(outcome, reply.withReason(text), reports);
         }
 
         /**

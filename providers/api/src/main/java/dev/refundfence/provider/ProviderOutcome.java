@@ -125,11 +125,6 @@ public sealed interface ProviderOutcome {
         public NotSent(String why) {
             this(why, null);
         }
-
-        /** For how long the provider refuses all our calls; null unless the reason is {@link StopReason#LOCKED_OUT}. */
-        public @Nullable Duration lockOut() {
-            return reason == StopReason.LOCKED_OUT ? retryAfter : null;
-        }
     }
 
     /**

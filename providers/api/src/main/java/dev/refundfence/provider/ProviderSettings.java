@@ -5,7 +5,6 @@ import java.net.http.HttpRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -83,26 +82,6 @@ public record ProviderSettings(
     /** Whether {@link #baseUrl} is on this machine, as a fake provider is. */
     public boolean isLocal() {
         return baseUrl.getHost().matches("localhost|127(\\.\\d{1,3}){3}|\\[::1]");
-    }
-
-    /**
-     * Whether {@link #baseUrl} is the provider's test host. An address on this machine may be a proxy to either mode,
-     * so it counts as test if the account ends with {@code /test}.
-     */
-    public boolean isTestMode(String testHost) {
-        return isLocal() ? account.endsWith("/test") : testHost.equalsIgnoreCase(baseUrl.getHost());
-    }
-
-    /**
-     * Validates the account of a provider whose replies do not tell test from live. The account must be the value of the setting that
-     * {@code idKey} names, followed by {@code /test} or {@code /live} as {@link #isTestMode} says. Returns the error, if any.
-     */
-    public Optional<String> validateAccount(String idKey, String testHost) {
-        String mode = isTestMode(testHost) ? "test" : "live";
-        return account.equals(get(idKey) + "/" + mode)
-                ? Optional.empty()
-                : Optional.of("account must be the " + idKey + " followed by /" + mode
-                        + "; it ends with /test only if base-url is https://" + testHost + " or on this machine");
     }
 
     /** A request to the provider. {@code path} begins with a slash, and must be encoded already. */

@@ -18,13 +18,6 @@ public enum ReviewReason implements LowerCaseEnum {
     NO_RESEND_GUARANTEE,
     /** A look-up found several refunds, or one that could be somebody else's. */
     AMBIGUOUS_LOOKUP,
-    /** At a provider without idempotency keys, the change in the payment's refunded total does not tell whether it paid our refund. */
-    DIFFERENCE_UNCLEAR,
-    /**
-     * The refund was not sent: for too long, the payment's refunded total at a provider without idempotency keys has differed from our
-     * records, or could still change.
-     */
-    TOTAL_DIFFERS,
     /** The payment's money has not arrived within 25 days, or the payment was unpaid, voided or failed from the start. */
     NOT_CAPTURED,
     /** The provider's refund has another amount, currency or payment than we sent. */
@@ -42,13 +35,8 @@ public enum ReviewReason implements LowerCaseEnum {
     /** The provider has captured less of the payment than the caller has registered. */
     CAPTURED_LESS,
     /**
-     * A provider without idempotency keys has captured more than is registered. The caller may have written 15 where 15.00 needs 1500 minor
-     * units. The refund would then be too small by a factor of 100.
-     */
-    CAPTURED_MORE,
-    /**
-     * Our request might not refund the payment properly. Examples: Stripe has passed the payment on to a seller and no setting says who
-     * bears the refund, or ECPay does not confirm that the payment's ids belong together.
+     * Our request might not refund the payment properly. For example, Stripe has passed the payment on to a seller and no setting says who
+     * bears the refund.
      */
     PAYMENT_UNSUPPORTED,
     /** An operator has recorded that the refund was paid another way, and a second operator must approve or dismiss that record. */

@@ -16,12 +16,6 @@ public enum StopReason implements LowerCaseEnum {
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
-    /** The provider refuses all our calls for a time that it has named, because we called too often. */
-    LOCKED_OUT,
-    /** The provider's daily batch processing, during which we send no refund, is running or about to begin. */
-    DAILY_BATCH,
-    /** Another refund of the payment is in flight, at a provider where two refunds cannot be told apart. */
-    TURN_TAKEN,
     /** Sends to the provider are paused, until an operator resumes them. */
     PAUSED,
     /** Our database may have lost commits, or this process could not check that lately. Also used while a refund is being cancelled. */
@@ -59,20 +53,12 @@ public enum StopReason implements LowerCaseEnum {
     PAYMENT_CURRENCY_DIFFERS,
     /** The provider has captured less than the caller has registered. */
     CAPTURED_LESS,
-    /** A provider without idempotency keys has captured more than the caller has registered, as when 15.00 was registered as 15 cents. */
-    CAPTURED_MORE,
     /** Our request would not refund this kind of payment properly. */
     PAYMENT_UNSUPPORTED,
     /** The payment is not captured yet, or its bank debit is still settling. */
     NOT_CAPTURED,
     /** The payment is unpaid, voided or has failed. */
     CAPTURE_ENDED,
-    /** Another refund of the payment, ours or not, is still on its way, so the refunded total may yet change. */
-    OTHER_REFUND_PENDING,
-    /** The provider's refunded total for the payment differs from our records: its answer is out of date, or a refund has bounced. */
-    TOTAL_DIFFERS,
-    /** The provider has declined the last send. We have fetched the payment since, and nothing in it explains the refusal. */
-    REFUSAL_UNEXPLAINED,
     /** The provider has refunded more of the payment than our records and its own list explain. */
     REFUNDS_UNEXPLAINED,
     /** Our own worker was too slow, or died, between taking on the refund and calling the provider. */

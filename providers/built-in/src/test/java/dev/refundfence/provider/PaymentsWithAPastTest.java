@@ -58,7 +58,7 @@ class PaymentsWithAPastTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "paypal", "mollie", "tappay", "linepay"})
+    @ValueSource(strings = {"stripe", "paypal", "mollie"})
     void the_id_alone_finds_a_payment_and_an_unknown_id_is_reported_as_not_found(String name) throws Exception {
         start(name);
         fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
@@ -119,16 +119,6 @@ class PaymentsWithAPastTest {
                 .containsExactly(List.of(id, PART, LONG_AGO));
         fake.failAllRefunds(payment);
         assertThat(gateway.find(id).reports().getFirst().refund().status()).isEqualTo(Status.FAILED);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"tappay", "linepay"})
-    void another_systems_refund_is_in_the_total_of_a_provider_without_keys(String name) throws IOException {
-        start(name);
-        fake.refundByOtherSystem(payment, PART.minor(), LONG_AGO, false);
-
-        assertThat(((PaymentRead.Described) read(payment).read()).total().minor())
-                .isEqualTo(PART.minor());
     }
 
     @ParameterizedTest

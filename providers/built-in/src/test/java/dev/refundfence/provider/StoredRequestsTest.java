@@ -21,17 +21,15 @@ class StoredRequestsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            adyen   | EUR |           | {"merchantAccount":"<account>","amount":{"currency":"EUR","value":1500},"reference":"<key>"}
-            adyen   | EUR | return    | {"merchantAccount":"<account>","amount":{"currency":"EUR","value":1500},"reference":"A_1/<key>","merchantRefundReason":"RETURN"}
-            mollie  | EUR |           | {"amount":{"currency":"EUR","value":"15.00"},"metadata":{"provider_key":"<key>"}}
-            mollie  | EUR | 退"款\\<😀 | {"amount":{"currency":"EUR","value":"15.00"},"metadata":{"provider_key":"<key>","order_number":"A/1"},"description":"A/1: 退\\"款\\\\<😀"}
-            paypal  | EUR |           | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"<key>"}
-            paypal  | EUR | é/"       | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"A_1/<short key>","note_to_payer":"é/\\""}
-            tappay  | TWD |           | {"rec_trade_id":"<payment>","amount":15}
-            linepay | TWD |           | {"refundAmount":15}
+            adyen   |           | {"merchantAccount":"<account>","amount":{"currency":"EUR","value":1500},"reference":"<key>"}
+            adyen   | return    | {"merchantAccount":"<account>","amount":{"currency":"EUR","value":1500},"reference":"A_1/<key>","merchantRefundReason":"RETURN"}
+            mollie  |           | {"amount":{"currency":"EUR","value":"15.00"},"metadata":{"provider_key":"<key>"}}
+            mollie  | 退"款\\<😀 | {"amount":{"currency":"EUR","value":"15.00"},"metadata":{"provider_key":"<key>","order_number":"A/1"},"description":"A/1: 退\\"款\\\\<😀"}
+            paypal  |           | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"<key>"}
+            paypal  | é/"       | {"amount":{"currency_code":"EUR","value":"15.00"},"custom_id":"<key>","invoice_id":"A_1/<short key>","note_to_payer":"é/\\""}
             """)
-    void a_request_has_the_bytes_that_earlier_versions_have_stored(
-            String name, String currency, String reason, String template) throws IOException {
+    void a_request_has_the_bytes_that_earlier_versions_have_stored(String name, String reason, String template)
+            throws IOException {
         ProviderType type = ServiceLoader.load(ProviderType.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(installed -> installed.name().equals(name))
@@ -44,11 +42,10 @@ class StoredRequestsTest {
             }
             var account = new TestAccount(type, provider.address(), settings);
             var fields = new CallerFields("pay-7", reason == null ? "" : reason, Map.of("order", "A/1"));
-            SendRequest send = account.newSendRequest(provider.paymentId(1), new Money(1_500, currency), fields);
+            SendRequest send = account.newSendRequest(provider.paymentId(1), new Money(1_500, "EUR"), fields);
             String key = send.providerKey().value();
             String stored = template.replace("<key>", key)
                     .replace("<short key>", key.substring(0, 8))
-                    .replace("<payment>", provider.paymentId(1))
                     .replace("<account>", account.settings().account().split("/", -1)[0]);
 
             assertThat(account.gateway().render(send)).isEqualTo(stored);

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class FakeProvider extends ProviderRecords implements AutoCloseable {
 
-    /** The faked providers that accept idempotency keys. The others are {@link FakeProviderWithoutKeys#PROVIDERS}. */
-    public static final List<String> PROVIDERS_WITH_KEYS = List.of("stripe", "adyen", "paypal", "mollie");
+    /** The providers that have a fake. */
+    public static final List<String> PROVIDERS = List.of("stripe", "adyen", "paypal", "mollie");
 
     /** What goes wrong with one request for a refund. */
     public enum Fault {
@@ -120,13 +120,7 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
             case "adyen" -> new FakeAdyen();
             case "paypal" -> new FakePayPal();
             case "mollie" -> new FakeMollie();
-            case "linepay" -> new FakeLinePay();
-            case "ecpay" -> new FakeEcPay();
-            case "tappay" -> new FakeTapPay();
-            case "newebpay" -> new FakeNewebPay();
-            default ->
-                throw new IllegalArgumentException("there is no fake for " + name + "; there are " + PROVIDERS_WITH_KEYS
-                        + " and " + FakeProviderWithoutKeys.PROVIDERS);
+            default -> throw new IllegalArgumentException("there is no fake for " + name + "; there are " + PROVIDERS);
         };
     }
 
@@ -161,12 +155,6 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     /** The reply to a refund request that repeats an earlier one, idempotency key included. {@code first} is the stored reply. */
     Reply replay(RefundRequest send, Reply first) {
         return new Reply(first.status(), first.body(), true);
-    }
-
-    /** The reply to every request while the provider has locked the merchant out; null at any other time. */
-    @Nullable
-    Reply replyIfLockedOut() {
-        return null;
     }
 
     /** The reply to an authenticated request for an account to which the caller has no access; null for any other request. */
@@ -373,10 +361,6 @@ public abstract class FakeProvider extends ProviderRecords implements AutoClosea
     private Reply answer(Request request) {
         if (failsAtGateway.test(request)) {
             return Reply.BAD_GATEWAY;
-        }
-        Reply lockedOut = replyIfLockedOut();
-        if (lockedOut != null) {
-            return lockedOut;
         }
         if (!isAuthenticated(request)) {
             return error(CommonError.UNAUTHENTICATED);

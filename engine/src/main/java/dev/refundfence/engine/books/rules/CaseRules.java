@@ -223,7 +223,7 @@ record CaseRules(PaymentBooks books) {
                 .sum();
     }
 
-    long sumOfRefundsPaidBy(Outflow outflow) {
+    private long sumOfRefundsPaidBy(Outflow outflow) {
         long declaredPaidMinor = books.sameDebtAnswers().stream()
                 .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
                 .map(answer -> books.refund(answer.refundId()))

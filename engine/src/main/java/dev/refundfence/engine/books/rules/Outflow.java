@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param assigned whether we did not send it, and an operator or the caller has said that it pays that refund
  * @param amount as reported; null if unknown
  * @param watched whether we keep polling the provider for it even after its confirmation. Set when an operator's decision was about it or
- *     counted on its money, when the provider's list of refunds has lacked it, or when its success was inferred from a refunded total
+ *     counted on its money, or when the provider's list of refunds has lacked it
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it is deducted from what is refundable; null if it never was
  * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
@@ -70,26 +70,13 @@ public record Outflow(
 
     /** Whether {@code reference} is the provider's id of this refund, and not a name that we made up because we were given none. */
     public boolean hasProviderRefundId() {
-        return kind == OutflowKind.REFUND && !isRise() && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
-    }
-
-    /** Whether we first knew it only as a rise of the provider's refunded total. */
-    boolean isRise() {
-        return kind == OutflowKind.REFUND && reference.startsWith(RISE_PREFIX);
+        return kind == OutflowKind.REFUND && !reference.startsWith(ParsedRefund.LOCAL_ID_PREFIX);
     }
 
     /** Whether it is a lost dispute that only the caller has reported. */
     public boolean isCallerReportedChargeback() {
         return kind == OutflowKind.DISPUTE && source == ReportSource.CALLER;
     }
-
-    /** Whether we know it only as a rise of the provider's refunded total that exceeds this amount, and so may contain such a refund. */
-    boolean mayIncludeRefundOf(long minor) {
-        return source == ReportSource.TOTAL && amount != null && amount.minor() > minor;
-    }
-
-    /** The start of the {@code reference} of a refund that we first knew only as a rise of the provider's refunded total. */
-    public static final String RISE_PREFIX = "difference-";
 
     /** The start of the {@code reference} of every bank transfer that operators record. */
     public static final String TRANSFER_PREFIX = "resolution-";

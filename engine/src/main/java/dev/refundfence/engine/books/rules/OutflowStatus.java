@@ -361,11 +361,6 @@ public record OutflowStatus(
     public Duration nextLookUpDelay(Instant countedAt, ProviderContract contract, Instant now) {
         TimeLimits limits = contract.timeLimits();
         Duration age = Duration.between(openHint == null ? countedAt : openHint.since(), now);
-        // Where success was inferred from the refunded total, check again once our request must show in that total, and
-        // then ever more rarely.
-        if (contract.looksUpByDifference() && !needsLookUp()) {
-            return Backoff.longer(contract.sendVisibleWithin(), age);
-        }
         LookupPromise lookUpGuarantees = contract.lookup();
         Duration betweenContradictingLookUps =
                 openHint == null || openHint.denials() == 0 || openHint.denials() >= lookUpGuarantees.notFoundTimes()

@@ -41,7 +41,6 @@ public final class PaymentBooks {
      * @param byOperator whether an operator asked for it, so that its caller may not know of it
      * @param sent whether we have begun to send it to the provider
      * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
-     * @param wasSentWithoutKey whether it was sent to a provider that takes no idempotency keys
      * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param hasSeenOtherBalance whether it was refused because its sender had seen another balance. It is then probably the repeat of a
@@ -61,7 +60,6 @@ public final class PaymentBooks {
             boolean byOperator,
             boolean sent,
             boolean noSendExecuted,
-            boolean wasSentWithoutKey,
             @Nullable Instant lastUnansweredAt,
             boolean refused,
             boolean endedUnpaid,
@@ -84,19 +82,6 @@ public final class PaymentBooks {
 
         public boolean isReportedToCallerAsPaid() {
             return state == RefundState.SUCCEEDED || paidAnotherWay;
-        }
-
-        /**
-         * Whether it was sent to a provider without idempotency keys, is still open, and may have been carried out. The payment's other
-         * refunds must then wait, so that a rise of the provider's refunded total can be taken for this refund's outcome.
-         */
-        public boolean isInFlightWithoutKey() {
-            return wasSentWithoutKey && !noSendExecuted && !state.isClosed();
-        }
-
-        /** Whether we have closed it as unpaid, although its send may have reached a provider without idempotency keys. */
-        public boolean mayBePaidLate() {
-            return wasSentWithoutKey && !noSendExecuted && state.isClosed() && booking == null;
         }
 
         /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
@@ -560,15 +545,6 @@ public final class PaymentBooks {
                 || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
-    /** Whether any refund {@linkplain Refund#isInFlightWithoutKey is in flight without an idempotency key}, so that others must wait. */
-    public boolean hasRefundInFlightWithoutKey() {
-        return openRefunds().anyMatch(Refund::isInFlightWithoutKey);
-    }
-
-    public boolean isBlockedByRefundInFlight(Refund refund) {
-        return openRefunds().anyMatch(other -> other.isInFlightWithoutKey() && other.id() != refund.id());
-    }
-
     /**
      * Whether another refund, which we closed as unpaid, has an unanswered request that the provider may still pay, and need not show yet.
      * The failure for which we closed it is no guarantee: it may have been that of a refund made by hand under our idempotency key.
@@ -610,6 +586,12 @@ public final class PaymentBooks {
                                 .filter(which.and(outflow -> !outflow.assigned()))
                                 .mapToLong(this::countedMinor)
                                 .reduce(0, Outflow::cappedSum));
+    }
+
+    /** The sum of the refunds that we know to be paid or on their way, whoever made them. */
+    public long paidOrPendingRefundsMinor() {
+        return summedRefunds.refunded()
+                + sumCountedMinor(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.isConfirmed());
     }
 
     /**

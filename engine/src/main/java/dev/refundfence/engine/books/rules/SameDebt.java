@@ -97,7 +97,7 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 // A bank may convert the amount of a dispute, or take back only a part.
                 || outflow.kind() == OutflowKind.DISPUTE
                 || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
-                || mayHaveSameAmount(outflow)
+                || hasSameAmount(outflow)
                 || books.unreversedOutflowsOf(refund).stream()
                         .anyMatch(own -> books.countedMinor(own) == books.countedMinor(outflow))
                 || !outflow.predates(books.firstRequestedAt(refund))
@@ -117,8 +117,8 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 && verdictOn(other) != Verdict.NO;
     }
 
-    private boolean mayHaveSameAmount(Outflow outflow) {
-        return books.countedMinor(outflow) == refund.amountMinor() || outflow.mayIncludeRefundOf(refund.amountMinor());
+    private boolean hasSameAmount(Outflow outflow) {
+        return books.countedMinor(outflow) == refund.amountMinor();
     }
 
     /**
@@ -291,13 +291,12 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
 
     /**
      * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
-     * Every refund waits at providers that cannot be asked for a payment, and at those without idempotency keys, which show refunds but no
-     * chargebacks. No provider shows the key of a declared refund, or that a paid refund had failed in between.
+     * Every refund waits at providers that cannot be asked for a payment. No provider shows the key of a declared refund, or that a paid
+     * refund had failed in between.
      */
     public boolean mayBeHiddenByWebhookGap(DatabaseTrust trust, ProviderContract contract) {
         return trust.hasWebhookGap()
                 && (!contract.capabilities().readsPayment()
-                        || contract.looksUpByDifference()
                         || mayRepeatDeclaredRefund()
                         || mayReplaceRefundWhoseFailureIsLost());
     }
@@ -360,7 +359,7 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 || books.followsUnpaidRequest(refund)
                 || books.mayReplaceUnpaidRequest(refund);
         boolean isDeliberate = outflow.kind() == OutflowKind.REFUND
-                ? !mayLookUnpaid && books.hasKnownAmount(outflow) && !mayHaveSameAmount(outflow)
+                ? !mayLookUnpaid && books.hasKnownAmount(outflow) && !hasSameAmount(outflow)
                 : outflow.kind() == OutflowKind.TRANSFER && outflow.paysRefundId() != null;
         return isDeliberate && payout.refunds().stream().noneMatch(other -> other.mayBeRepeatedBy(refund));
     }

@@ -83,7 +83,6 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
                 byOperator,
                 false,
                 false,
-                false,
                 null,
                 false,
                 false,

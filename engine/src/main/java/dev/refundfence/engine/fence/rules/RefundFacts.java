@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed, or, for a send that
  *     is being retried, when the provider's circuit breaker last probed; null if never
  * @param trust what a database failover may have lost about the refund
- * @param lockedUntil when the provider's latest lock-out of our account ends; null if it never had one
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
  *     refund was not waiting
  * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
@@ -39,7 +38,6 @@ public record RefundFacts(
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
         DatabaseTrust trust,
-        @Nullable Instant lockedUntil,
         @Nullable Wait waitBefore,
         @Nullable Instant firstSentUnderAnyKeyAt,
         boolean isBatchCancelled) {
@@ -67,19 +65,6 @@ public record RefundFacts(
                 .filter(call ->
                         wait != null && call.isUnsent() && !call.claimedAt().isBefore(wait.since()))
                 .toList();
-    }
-
-    /** Whether the provider declined a send, and no later attempt has found a cause, such as a missing capture, or led to a review. */
-    public boolean isDeclineUnexplained() {
-        List<Call> since = latestCallsWhile(call -> !call.isDeclined());
-        return since.size() < calls.size()
-                && since.stream()
-                        .map(Call::stopReason)
-                        .noneMatch(reason -> reason == StopReason.NOT_CAPTURED
-                                || reason == StopReason.OTHER_REFUND_PENDING
-                                || reason == StopReason.TOTAL_DIFFERS
-                                || (reason != null
-                                        && SendRules.consequence(reason).effect() == SendRules.Effect.REVIEW));
     }
 
     /** Whether the provider has ever shown the payment's money as on its way. */
@@ -238,13 +223,12 @@ public record RefundFacts(
 
     /**
      * Whether look-ups alone must settle a send that may have paid, because a resend would pay a line of a cancelled batch. False where
-     * they cannot: at Adyen only a resend reveals the outcome, and a refunded total does not tell whose refund is missing.
+     * they cannot: at Adyen only a resend reveals the outcome.
      */
     boolean mustLookUpInsteadOfResending(ProviderContract contract) {
         return isBatchCancelled
                 && !undeclinedSendsThatMayHaveArrived().isEmpty()
                 && contract.lookup().findsWithoutId()
-                && !contract.looksUpByDifference()
                 && calls.stream().noneMatch(call -> call.stopReason() == StopReason.NO_LOOK_UP);
     }
 

@@ -120,11 +120,7 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
-                contract.looksUpByDifference()
-                        ? review(
-                                ReviewReason.DIFFERENCE_UNCLEAR,
-                                "the payment's total does not tell whether our send was paid")
-                        : review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
+                review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
             // Money moved or will move, but not as requested: an operator must decide what to record.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };
@@ -275,16 +271,6 @@ public final class RefundPolicy {
         if (reason == null) {
             return new Fail(declined.code());
         }
-        // A provider without keys has declined for an unclear reason, so the next attempt first fetches the payment. If
-        // that shows a cause, such as a missing capture, it waits and sends again; otherwise the refund goes to review.
-        if (contract.looksUpByDifference()
-                && reason == ReviewReason.REFUSAL_UNCLEAR
-                && facts.action() == NextAction.SEND) {
-            return new Reschedule(
-                    NextAction.SEND,
-                    contract.lookup().visibilityDelay(),
-                    Explanation.because(text + "; the payment is read again"));
-        }
         // The provider replayed its old refusal without evaluating the request, and the cause may have ended since. The
         // next claim replaces the key (KeyRenewal). This applies only to a resend: the first send under a key cannot
         // get a replayed reply, and must not start an endless series of new keys.
@@ -392,15 +378,13 @@ public final class RefundPolicy {
         int tries = facts.unsentCallsOfCurrentWait().size();
         Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
         Duration pause = switch (reason) {
-            // No backoff is needed: the refund cannot be claimed for a call while one of these causes lasts.
-            case TURN_TAKEN, WEBHOOK_GAP, LOCKED_OUT -> Duration.ZERO;
-            case DAILY_BATCH -> contract.account().timeUntilBatchEnds(now, contract.longestCallTimeout());
+            // No backoff is needed: the refund cannot be claimed for a call while the gap lasts.
+            case WEBHOOK_GAP -> Duration.ZERO;
             case NOT_CAPTURED ->
                 Backoff.shorter(
                         timeUntilReview(wait),
                         Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
-            case OTHER_REFUND_PENDING, SELLER_DISCONNECTED -> Backoff.shorter(timeUntilReview(wait), poll);
-            case TOTAL_DIFFERS -> backoffAfterTries(tries);
+            case SELLER_DISCONNECTED -> Backoff.shorter(timeUntilReview(wait), poll);
             case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
@@ -447,15 +431,15 @@ public final class RefundPolicy {
     // because nothing is sent during a pause.
     private Duration timeUntilReview(Wait wait) {
         ProviderContract.TimeLimits limits = contract.timeLimits();
-        boolean isLongWait = SendRules.consequence(wait.cause()).effect() == SendRules.Effect.WAIT;
         Duration limit = switch (wait.cause()) {
             case NOT_CAPTURED -> MAX_WAIT_FOR_CAPTURE;
             case SELLER_DISCONNECTED -> MAX_WAIT_FOR_SELLER;
-            default -> isLongWait ? limits.pendingFor() : limits.unknownFor();
+            case WEBHOOK_GAP -> limits.pendingFor();
+            default -> limits.unknownFor();
         };
         Instant changed = facts.pauseChangedAt();
         Instant since = changed != null && changed.isAfter(wait.since()) ? changed : wait.since();
-        return Duration.between(now, deadlineExtendedForLockout(limit, since));
+        return Duration.between(now, since.plus(limit));
     }
 
     // Although the current call was not made, an earlier send may have paid. The review reason is then OUTCOME_UNKNOWN.
@@ -529,7 +513,6 @@ public final class RefundPolicy {
         return facts.everySendWasDeclined()
                 && facts.failoverDoubt() == null
                 && contract.lookup().findsWithoutId()
-                && !contract.looksUpByDifference()
                 && since.isPresent()
                 && !hasExpired(contract.timeLimits().unknownFor(), since);
     }
@@ -669,36 +652,11 @@ public final class RefundPolicy {
 
     /** A limit counts as expired at its exact end. False if {@code since} is empty. */
     private boolean hasExpired(Duration limit, Optional<Instant> since, Instant at) {
-        return since.filter(start -> !at.isBefore(deadlineExtendedForLockout(limit, start)))
-                .isPresent();
-    }
-
-    /**
-     * When a time limit ends. It is extended, by at most the time limit for pending refunds, so that it ends neither while the provider has
-     * locked our account out nor in the hour after that.
-     */
-    private Instant deadlineExtendedForLockout(Duration limit, Instant start) {
-        Instant usual = start.plus(limit);
-        Instant lockedUntil = facts.lockedUntil();
-        if (lockedUntil == null || !lockedUntil.isAfter(start)) {
-            return usual;
-        }
-        Duration delay = Duration.between(usual, lockedUntil.plus(Duration.ofHours(1)));
-        return delay.isNegative()
-                ? usual
-                : usual.plus(Backoff.shorter(delay, contract.timeLimits().pendingFor()));
+        return since.filter(start -> !at.isBefore(start.plus(limit))).isPresent();
     }
 
     private Duration lookUpBackoff() {
-        return backoffAfterTries(facts.latestInconclusiveLookUps().size());
-    }
-
-    private Duration backoffAfterTries(int tries) {
-        Duration usual = Backoff.delayAfterTries(tries);
-        // Providers without keys lock out an account that calls too often, so they are polled more slowly.
-        return contract.looksUpByDifference()
-                ? Backoff.longer(usual, contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1)))
-                : usual;
+        return Backoff.delayAfterTries(facts.latestInconclusiveLookUps().size());
     }
 
     private static Decision lookUpAfter(Duration wait, String text) {

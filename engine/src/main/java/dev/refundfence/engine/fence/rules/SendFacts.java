@@ -41,7 +41,6 @@ public record SendFacts(
      * @param lacksApproval whether it needs an approval and has none
      * @param neededOperator whether it needed an approval, has been in review, or had to be checked after a database failover
      * @param overruled the stop reasons that brought it to review, and despite which operators have ordered it to be sent
-     * @param justDeclined whether the provider declined its last send for an unclear reason, and nothing has explained that since
      */
     public record Refund(
             long id,
@@ -49,8 +48,7 @@ public record SendFacts(
             boolean lacksApproval,
             boolean cancelRequested,
             boolean neededOperator,
-            Set<StopReason> overruled,
-            boolean justDeclined) {
+            Set<StopReason> overruled) {
 
         public Refund {
             overruled = Set.copyOf(overruled);

@@ -2,38 +2,29 @@ package dev.refundfence.engine.fence.rules;
 
 import static dev.refundfence.provider.StopReason.BATCH_CANCELLED;
 import static dev.refundfence.provider.StopReason.CAPTURED_LESS;
-import static dev.refundfence.provider.StopReason.CAPTURED_MORE;
 import static dev.refundfence.provider.StopReason.CAPTURE_ENDED;
-import static dev.refundfence.provider.StopReason.DAILY_BATCH;
 import static dev.refundfence.provider.StopReason.DATABASE_IN_DOUBT;
 import static dev.refundfence.provider.StopReason.DISPUTED;
 import static dev.refundfence.provider.StopReason.DISPUTE_LOST;
 import static dev.refundfence.provider.StopReason.EXCEEDS_REFUNDABLE;
 import static dev.refundfence.provider.StopReason.KEY_TOO_OLD;
-import static dev.refundfence.provider.StopReason.LOCKED_OUT;
 import static dev.refundfence.provider.StopReason.LOOK_UP_FIRST;
 import static dev.refundfence.provider.StopReason.LOST_COMMITS;
 import static dev.refundfence.provider.StopReason.NOT_APPROVED;
 import static dev.refundfence.provider.StopReason.NOT_CAPTURED;
 import static dev.refundfence.provider.StopReason.OTHER_MONEY_UNCONFIRMED;
-import static dev.refundfence.provider.StopReason.OTHER_REFUND_PENDING;
 import static dev.refundfence.provider.StopReason.PAUSED;
 import static dev.refundfence.provider.StopReason.PAYMENT_CURRENCY_DIFFERS;
 import static dev.refundfence.provider.StopReason.PAYMENT_UNREAD;
 import static dev.refundfence.provider.StopReason.PAYMENT_UNSUPPORTED;
 import static dev.refundfence.provider.StopReason.REFUNDED_OUTSIDE;
 import static dev.refundfence.provider.StopReason.REFUNDS_UNEXPLAINED;
-import static dev.refundfence.provider.StopReason.REFUSAL_UNEXPLAINED;
 import static dev.refundfence.provider.StopReason.STALLED;
-import static dev.refundfence.provider.StopReason.TOTAL_DIFFERS;
 import static dev.refundfence.provider.StopReason.TRANSFER_UNAPPROVED;
-import static dev.refundfence.provider.StopReason.TURN_TAKEN;
 import static dev.refundfence.provider.StopReason.WEBHOOK_GAP;
 import static dev.refundfence.provider.StopReason.WRONG_ACCOUNT;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SameDebt;
@@ -50,7 +41,6 @@ import dev.refundfence.provider.PaymentRead.Described;
 import dev.refundfence.provider.PaymentRead.NoAnswer;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
@@ -88,17 +78,13 @@ public final class SendRules {
 
     /**
      * The first row that applies stops the call. {@code onAnyCall} rows apply to sends and look-ups, and {@code onSend} and {@code onBooks} rows to sends.
-     * {@code onRead} rows apply once the payment has been read at its provider, and {@code onTotal} rows if that read has the refunded
-     * total.
+     * {@code onRead} rows apply once the payment has been read at its provider.
      */
     // spotless:off
     private static final List<Row> TABLE = List.of(
         // Whether the provider can be called now.
         onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
         onAnyCall(WRONG_ACCOUNT,          SendRules::isAccountNotConfigured,  "this instance is not configured for the account"),
-        onAnyCall(LOCKED_OUT,             SendRules::isLockedOut,             "the provider has locked the account out"),
-        onSend(DAILY_BATCH,               SendRules::dailyBatchNote),
-        onSend(TURN_TAKEN,                SendRules::isOtherRefundInFlight,   "another refund of the payment is in flight"),
         onSend(PAUSED,                    SendRules::pauseNote),
 
         // After a database failover. These come before any row that ends the refund, because a send that the database
@@ -140,12 +126,6 @@ public final class SendRules {
         onRead(PAYMENT_UNSUPPORTED,       SendRules::unsupportedNote),
         onRead(REFUNDS_UNEXPLAINED,       SendRules::showsUnexplainedRefunds, "the provider has refunded more than we can account for"),
 
-        // Without idempotency keys, a send's outcome is inferred from the refunded total, so that must be stable.
-        onTotal(CAPTURED_MORE,            SendRules::capturedMoreNote),
-        onTotal(OTHER_REFUND_PENDING,     SendRules::showsPendingRefund,      "another refund of the payment is still on its way"),
-        onTotal(TOTAL_DIFFERS,            SendRules::totalDiffersNote),
-        onTotal(REFUSAL_UNEXPLAINED,      SendRules::hasUnexplainedDecline,   "the last send was declined, and the payment shows no cause"),
-
         // The claim's timing. Last, so that a slow worker does not hide a reason that would stop the next claim too.
         onAnyCall(STALLED,                SendRules::wouldOutlastLease,       "the lease would end during the call"),
         onAnyCall(STALLED,                SendRules::isClaimTooOld,           "the claim is too old for the rate limit that counted it"),
@@ -171,24 +151,19 @@ public final class SendRules {
                     REQUEST_CANNOT_BE_RENDERED -> Effect.RETRY.then(ReviewReason.INTERNAL_ERROR);
             case DISPUTED -> Effect.RETRY.then(ReviewReason.PAYMENT_DISPUTED);
             case OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.REFUNDED_OUTSIDE);
-            case TOTAL_DIFFERS -> Effect.RETRY.then(ReviewReason.TOTAL_DIFFERS);
 
-            case LOCKED_OUT, DAILY_BATCH, TURN_TAKEN -> Effect.WAIT.then(ReviewReason.PROVIDER_UNREACHABLE);
             // This review never happens: the refund waits without a time limit until operators accept that webhooks may
             // be lost.
             case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case SELLER_DISCONNECTED -> Effect.WAIT.then(ReviewReason.SELLER_DISCONNECTED);
-            case OTHER_REFUND_PENDING -> Effect.WAIT.then(ReviewReason.TOTAL_DIFFERS);
 
             case LOST_COMMITS -> Effect.REVIEW.then(ReviewReason.LOST_COMMITS);
             case TRANSFER_UNAPPROVED -> Effect.REVIEW.then(ReviewReason.TRANSFER_UNAPPROVED);
             case REFUNDED_OUTSIDE -> Effect.REVIEW.then(ReviewReason.REFUNDED_OUTSIDE);
             case CAPTURED_LESS -> Effect.REVIEW.then(ReviewReason.CAPTURED_LESS);
-            case CAPTURED_MORE -> Effect.REVIEW.then(ReviewReason.CAPTURED_MORE);
             case CAPTURE_ENDED -> Effect.REVIEW.then(ReviewReason.NOT_CAPTURED);
             case PAYMENT_UNSUPPORTED -> Effect.REVIEW.then(ReviewReason.PAYMENT_UNSUPPORTED);
-            case REFUSAL_UNEXPLAINED -> Effect.REVIEW.then(ReviewReason.REFUSAL_UNCLEAR);
             case REQUEST_ALTERED -> Effect.REVIEW.then(ReviewReason.REQUEST_ALTERED);
             // Not FAIL: with a wrong API key the provider finds no payment at all, and every refund would fail.
             case PAYMENT_NOT_FOUND -> Effect.REVIEW.then(ReviewReason.REFUSED_FOR_NOW);
@@ -208,7 +183,7 @@ public final class SendRules {
         LOOK_UP,
         /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
-        /** Wait longer: 25 days for a capture, 7 days for a seller, and otherwise until the provider's time limit for pending refunds. */
+        /** Wait longer: 25 days for a capture, 7 days for a seller, and without a limit for a webhook gap. */
         WAIT,
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */
@@ -287,7 +262,7 @@ public final class SendRules {
                 && !books.sameDebt(refund).hasLostDisputeSinceAcceptance()) {
             return lacksApproval ? HoldReason.APPROVAL : HoldReason.DISPUTED;
         }
-        return books.isBlockedByRefundInFlight(refund) ? HoldReason.TURN : null;
+        return null;
     }
 
     /**
@@ -314,25 +289,6 @@ public final class SendRules {
 
     private boolean isAccountNotConfigured() {
         return facts.contract() == null;
-    }
-
-    private boolean isLockedOut() {
-        return history.lockedUntil() != null && history.lockedUntil().isAfter(facts.now());
-    }
-
-    private @Nullable String dailyBatchNote() {
-        return contract()
-                        .account()
-                        .timeUntilBatchEnds(facts.now(), contract().longestCallTimeout())
-                        .isPositive()
-                ? "the provider's daily batch runs " + contract().account().dailyBatch()
-                : null;
-    }
-
-    // False if the database may have lost a send of this refund: it must be looked up first, and so must not wait for
-    // the other.
-    private boolean isOtherRefundInFlight() {
-        return books.isBlockedByRefundInFlight(refund) && !trust.mayHaveLostSend();
     }
 
     private @Nullable String pauseNote() {
@@ -523,32 +479,8 @@ public final class SendRules {
     }
 
     private boolean showsUnexplainedRefunds() {
-        return fetchedPayment().total() == null
-                && fetchedPayment().coverage() == RefundCoverage.UNEXPLAINED
+        return fetchedPayment().coverage() == RefundCoverage.UNEXPLAINED
                 && !isOverruledByOperators(REFUNDS_UNEXPLAINED);
-    }
-
-    private @Nullable String capturedMoreNote() {
-        return fetchedPayment().captured().minor() > books.captured().minor() && !isOverruledByOperators(CAPTURED_MORE)
-                ? capturedDiffersNote()
-                : null;
-    }
-
-    private boolean showsPendingRefund() {
-        return refundedTotal().pending();
-    }
-
-    private @Nullable String totalDiffersNote() {
-        String currency = books.captured().currency();
-        long booked = DifferenceRules.expectedTotal(books);
-        return refundedTotal().minor() == booked
-                ? null
-                : "the provider shows " + new Money(refundedTotal().minor(), currency)
-                        + " as refunded, and our records " + new Money(booked, currency);
-    }
-
-    private boolean hasUnexplainedDecline() {
-        return facts.refund().justDeclined();
     }
 
     private boolean wouldOutlastLease() {
@@ -603,10 +535,6 @@ public final class SendRules {
         return (Described) facts.payment().read();
     }
 
-    private RefundedTotal refundedTotal() {
-        return Objects.requireNonNull(fetchedPayment().total());
-    }
-
     private interface Row {
         @Nullable
         Refused stop(SendRules rules);
@@ -658,13 +586,5 @@ public final class SendRules {
 
     private static Row onRead(StopReason reason, Predicate<SendRules> applies, String note) {
         return onRead(reason, rules -> applies.test(rules) ? note : null);
-    }
-
-    private static Row onTotal(StopReason reason, NoteIfStopped note) {
-        return onRead(reason, rules -> rules.fetchedPayment().total() == null ? null : note.of(rules));
-    }
-
-    private static Row onTotal(StopReason reason, Predicate<SendRules> applies, String note) {
-        return onTotal(reason, rules -> applies.test(rules) ? note : null);
     }
 }

@@ -59,25 +59,15 @@ public record Wait(StopReason cause, Instant since) {
     /** Whether the refund was stopped by its payment's state, and not by trouble with the provider or with our workers. */
     public static boolean isAboutPayment(@Nullable StopReason cause) {
         return switch (cause) {
-            case NOT_CAPTURED,
-                    DISPUTED,
-                    OTHER_MONEY_UNCONFIRMED,
-                    REFUNDS_UNEXPLAINED,
-                    OTHER_REFUND_PENDING,
-                    SELLER_DISCONNECTED -> true;
+            case NOT_CAPTURED, DISPUTED, OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED, SELLER_DISCONNECTED -> true;
             case null, default -> false;
         };
     }
 
     private static int priority(StopReason cause) {
         return switch (cause) {
-            case DAILY_BATCH, LOCKED_OUT, TURN_TAKEN, WEBHOOK_GAP -> 0;
-            case SELLER_DISCONNECTED -> 2;
-            // SendRules checks the next three causes in this order, so a stop by a later one proves that the earlier
-            // ones are over.
-            case NOT_CAPTURED -> 2;
-            case OTHER_REFUND_PENDING -> 3;
-            case TOTAL_DIFFERS -> 4;
+            case WEBHOOK_GAP -> 0;
+            case NOT_CAPTURED, SELLER_DISCONNECTED -> 2;
             default -> 1;
         };
     }

@@ -1,16 +1,13 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.review.rules.RefundUnderReview.Report;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +20,6 @@ public record BookingRules(DecisionFacts facts) {
 
     /** The provider refund id and amount that an operator will probably enter: of the outflow that pays, or may have paid, the refund. */
     Details suggestedDetails() {
-        Report unclear = newestUnclearLookUp();
-        if (unclear != null
-                && unclear.providerRefundId() != null
-                && facts.outflowsPayingRefund(OutflowKind.REFUND).isEmpty()) {
-            return Details.forConfirmSucceeded(unclear.providerRefundId(), null);
-        }
         return Stream.concat(
                         facts.outflowsPayingRefund(OutflowKind.REFUND).stream(),
                         facts.sameDebt().outflowsThatMayHavePaid().stream()
@@ -45,14 +36,6 @@ public record BookingRules(DecisionFacts facts) {
                                 null,
                                 null))
                 .orElse(Details.NONE);
-    }
-
-    /** The newest look-up that could not tell whether the total that the provider shows as refunded includes our refund; null if none. */
-    private @Nullable Report newestUnclearLookUp() {
-        return facts.reviewed().reports().stream()
-                .filter(report -> report.outcome().equals(DifferenceRules.UNCLEAR))
-                .max(Comparator.comparingLong(Report::id))
-                .orElse(null);
     }
 
     @Nullable

@@ -215,12 +215,7 @@ public record DecisionFacts(
                         .map(stored -> stored.id() + " " + stored.accepted())
                         .toList());
         if (job != null) {
-            Collections.addAll(
-                    facts,
-                    job.id(),
-                    job.sends().state().word(),
-                    job.attempt(),
-                    job.reports().size());
+            Collections.addAll(facts, job.id(), job.sends().state().word(), job.attempt(), job.reportCount());
         } else {
             Collections.addAll(facts, changeMarks.outflowWebhooks(), changeMarks.disputeLines());
         }

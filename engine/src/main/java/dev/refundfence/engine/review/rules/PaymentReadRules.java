@@ -1,6 +1,5 @@
 package dev.refundfence.engine.review.rules;
 
-import dev.refundfence.engine.books.rules.DifferenceRules;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.OutflowKind;
@@ -10,7 +9,6 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -46,21 +44,7 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                             .noneMatch(outflow -> outflow.kind() == OutflowKind.REFUND
                                     && outflow.status().proven() == ReportedRefund.Status.SUCCEEDED);
         }
-        return needsProvidersCurrentRefunds(resolution)
-                || (resolution == Resolution.CONFIRM_NOTHING_MOVED && hasUnresolvedNonIdempotentSend());
-    }
-
-    private boolean hasUnresolvedNonIdempotentSend() {
-        return facts.job() != null && facts.refund().isInFlightWithoutKey();
-    }
-
-    // A rise in the payment's refunded total at the provider is our only sign that it executed our send late.
-    private boolean hasRefundedTotalChangedSinceLastCall(RefundedTotal total) {
-        RefundUnderReview.SeenTotal seen = facts.reviewed().lastRefundedTotal();
-        // NewebPay's total may omit a pending refund, so while one is pending, any change of the reply counts.
-        return seen != null
-                && (total.minor() > seen.minor()
-                        || (total.pending() && !total.evidence().equals(seen.evidence())));
+        return needsProvidersCurrentRefunds(resolution);
     }
 
     private boolean needsProvidersCurrentRefunds(Resolution resolution) {
@@ -109,28 +93,10 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
                 : null;
     }
 
-    private @Nullable Refused refusalByRefundedTotal(Resolution resolution, RefundedTotal total) {
-        if (resolution == Resolution.CONFIRM_NOTHING_MOVED) {
-            return hasRefundedTotalChangedSinceLastCall(total)
-                    ? new Refused(
-                            Obstacle.MAY_BE_PAID,
-                            "a refund has appeared on the payment since it was last read: decide look_up_again")
-                    : null;
-        }
-        return total.minor() < DifferenceRules.expectedTotal(facts.books())
-                ? new Refused(
-                        Obstacle.MAY_BE_PAID,
-                        "the provider shows less as refunded than our records, so a refund may have come back:"
-                                + " use dismiss_outflow on that one first")
-                : null;
-    }
-
     private @Nullable Refused refusalByProviderReply(Resolution resolution, PaymentRead read) {
-        // These two decisions move no money, so they stay possible even if the provider does not answer.
-        if (resolution == Resolution.CONFIRM_NOTHING_MOVED || resolution == Resolution.ALREADY_PAID) {
-            return read instanceof PaymentRead.Described shown && shown.total() != null
-                    ? refusalByRefundedTotal(resolution, shown.total())
-                    : null;
+        // This decision moves no money, so it stays possible even if the provider does not answer.
+        if (resolution == Resolution.ALREADY_PAID) {
+            return null;
         }
         if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
             return new Refused(

@@ -1,9 +1,7 @@
 package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReviewReason;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param reviewReason why the refund is in review; null if there is none
  * @param reviewReasonOfLastRefusal that of the provider's newest proven refusal or failure; null if none, or if it needs no operator
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
+ * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
- * @param lastRefundedTotal null unless an attempt has stored one, which is done only for providers without idempotency keys
  */
 public record RefundUnderReview(
         long id,
@@ -24,17 +22,9 @@ public record RefundUnderReview(
         @Nullable ReviewReason reviewReasonOfLastRefusal,
         @Nullable String sentRequest,
         SendHistory sends,
-        List<Report> reports,
+        int reportCount,
         boolean hasUnreadEvidence,
-        @Nullable SeenTotal lastRefundedTotal,
         Approval approval) {
-
-    /** A stored reply, webhook or settlement line about the refund. {@code id} grows in the order of storing. */
-    public record Report(
-            long id, ProviderOutcome outcome, @Nullable String providerRefundId) {}
-
-    /** How much of the payment the provider showed as refunded, in minor units, and the reply that showed it. */
-    public record SeenTotal(long minor, @Nullable String evidence) {}
 
     /**
      * Where the approval of the refund request stands.

@@ -410,7 +410,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         ReviewReason reason = facts.reviewed().reviewReason();
         boolean isStuck = contract.lookup().ways().isEmpty()
                 ? reason == ReviewReason.PENDING_TOO_LONG
-                : reason == ReviewReason.NO_RESEND_GUARANTEE || reason == ReviewReason.DIFFERENCE_UNCLEAR;
+                : reason == ReviewReason.NO_RESEND_GUARANTEE;
         return isStuck && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 

@@ -87,7 +87,6 @@ public final class LedgerGateway extends HttpGateway {
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
-            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             // The ledger uses our idempotency key as the refund's id, so both ways are the same request.
             case PROVIDER_ID, MERCHANT_REFERENCE ->
                 LedgerReplies.lookUpResult(

@@ -209,7 +209,6 @@ final class MollieGateway extends HttpGateway {
                     false,
                     verdict,
                     verdict == RefundCoverage.UNEXPLAINED ? total : null,
-                    null,
                     PaymentRead.Split.NONE,
                     capture);
         } catch (PaymentReadException missing) {

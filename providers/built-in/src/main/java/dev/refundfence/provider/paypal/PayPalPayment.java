@@ -189,7 +189,6 @@ final class PayPalPayment {
                         || disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 verdict,
                 verdict == RefundCoverage.UNEXPLAINED ? refundedTotalHint : null,
-                null,
                 PaymentRead.Split.NONE);
     }
 

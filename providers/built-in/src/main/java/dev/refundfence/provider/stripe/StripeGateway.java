@@ -108,7 +108,6 @@ final class StripeGateway extends HttpGateway {
     @Override
     public ProviderResult lookUp(SendRequest send, LookupWay way) {
         return switch (way) {
-            case DIFFERENCE -> new ProviderResult(ProviderOutcome.Unknown.LOOKUP_UNSUPPORTED, null);
             case PROVIDER_ID -> {
                 String id = Objects.requireNonNull(send.providerRefundId(), "no id of the refund is known");
                 // Validate the id before it goes into a URL, because an operator may have typed it.
@@ -138,7 +137,7 @@ final class StripeGateway extends HttpGateway {
             return result;
         }
         var undecided = new PaymentRead.Described(
-                shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), null, shown.split());
+                shown.captured(), why, shown.disputeOpen(), shown.coverage(), shown.hint(), shown.split());
         return new PaymentResult(undecided, result.refunds(), result.disputes(), result.refundedMinor());
     }
 

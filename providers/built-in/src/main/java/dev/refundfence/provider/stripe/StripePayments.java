@@ -235,7 +235,6 @@ final class StripePayments {
                 disputes.stream().anyMatch(dispute -> dispute.status() == Dispute.Status.OPEN),
                 refunds,
                 isListBelowTotal ? refundedTotalHint : null,
-                null,
                 splitOf(payment, charge));
     }
 

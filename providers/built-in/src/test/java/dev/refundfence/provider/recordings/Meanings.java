@@ -9,7 +9,6 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderGateway.PaymentResult;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -62,9 +61,9 @@ final class Meanings {
         };
     }
 
-    /** Reads a payment that is registered with this amount. */
-    static String ofPayment(TestAccount account, String id, Money registered) {
-        return of(account.gateway().readPayment(new PaymentQuery("", "", id, registered, null, null, registered)));
+    /** Reads a payment before a refund of this amount. */
+    static String ofPayment(TestAccount account, String id, Money amount) {
+        return of(account.gateway().readPayment(new PaymentQuery("", "", id, amount, null, null)));
     }
 
     static String of(PaymentResult result) {
@@ -80,12 +79,8 @@ final class Meanings {
     }
 
     private static String of(PaymentRead.Described shown, PaymentResult result) {
-        RefundedTotal total = shown.total();
         if (shown.capture() != Capture.DONE) {
-            return payment(new Money(0, shown.captured().currency()), total == null ? 0 : total.minor());
-        }
-        if (total != null) {
-            return payment(shown.captured(), total.minor());
+            return payment(new Money(0, shown.captured().currency()), 0);
         }
         if (shown.coverage() == PaymentRead.RefundCoverage.UNEXPLAINED) {
             return UNKNOWN + "its refunds are unexplained";

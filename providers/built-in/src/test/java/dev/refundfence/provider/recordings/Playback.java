@@ -183,12 +183,10 @@ final class Playback implements AutoCloseable {
     }
 
     private static void note(Map<String, Set<String>> fieldsByKind, String kind, String body) {
-        Stream<String> fields = body.startsWith("{")
-                ? fields("", Recordings.json(body))
-                : Stream.of(body.split("&"))
-                        .filter(field -> field.matches("\\w+=.*"))
-                        .map(field -> "/" + field.split("=", 2)[0]);
-        fields.forEach(fieldsByKind.computeIfAbsent(kind, any -> ConcurrentHashMap.newKeySet())::add);
+        if (body.startsWith("{")) {
+            fields("", Recordings.json(body))
+                    .forEach(fieldsByKind.computeIfAbsent(kind, any -> ConcurrentHashMap.newKeySet())::add);
+        }
     }
 
     /** Each field with its type, such as {@code /amount/value STRING} or {@code /create_time 0000-00-00T00:00:00Z}. */

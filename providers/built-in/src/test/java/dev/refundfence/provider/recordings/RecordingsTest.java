@@ -41,10 +41,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.provider.adyen.AdyenProvider;
 import dev.refundfence.provider.adyen.AdyenReport;
-import dev.refundfence.provider.ecpay.EcPayProvider;
-import dev.refundfence.provider.linepay.LinePayProvider;
 import dev.refundfence.provider.mollie.MollieProvider;
-import dev.refundfence.provider.newebpay.NewebPayProvider;
 import dev.refundfence.provider.paypal.PayPalProvider;
 import dev.refundfence.provider.paypal.PayPalWebhooksAt;
 import dev.refundfence.provider.recordings.Recordings.Exchange;
@@ -52,22 +49,15 @@ import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.provider.testkit.TestAccount;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -305,8 +295,7 @@ class RecordingsTest {
 
     private static PaymentResult readSellersPayment(TestAccount account, String seller, String id) {
         return account.gateway()
-                .readPayment(new PaymentQuery(
-                        "", "", id, ANY_AMOUNT, null, 0L, null, seller, SendRequest.CallerFields.NONE));
+                .readPayment(new PaymentQuery("", "", id, ANY_AMOUNT, null, 0L, seller, SendRequest.CallerFields.NONE));
     }
 
     private static String ofDirectCharge(TestAccount account, String seller, String id) {
@@ -608,147 +597,8 @@ class RecordingsTest {
         }
     }
 
-    /** The keys are those of ECPay's public staging merchants. */
-    @Test
-    void ecpay() throws IOException, GeneralSecurityException {
-        try (var playback = new Playback(new EcPayProvider())) {
-            String paid = "paid-tw/payment/packages/payment-ecpay/src/";
-            String details = text(paid + "credit/__tests__/credit-fixtures.ts").replaceAll("(?<=\\d)_(?=\\d)", "");
-            JsonNode detail = literalAfter("DETAIL_AUTHORIZED =", details);
-            String config = text(paid + "config.ts");
-            playEcPayOrder(
-                    playback,
-                    literalAfter("QUERY_PAID =", text(paid + "__tests__/ecpay-fixtures.ts"))
-                            .asText(),
-                    detail,
-                    literalAfter("hashKey:", config).asText(),
-                    literalAfter("hashIv:", config).asText());
-
-            String aio = "simenkid/node-ecpay-aio/src/__tests__/";
-            String settings = text(aio + "test_setting.ts");
-            String key = literalAfter("HashKey:", settings).asText();
-            String iv = literalAfter("HashIV:", settings).asText();
-            List<String> examples =
-                    List.of(text(aio + "queries/TradeInfoQuery.test.ts").split("// Example"));
-            for (String example : examples.subList(1, examples.size())) {
-                String form = json(example)
-                        .propertyStream()
-                        .map(field -> field.getKey() + "=" + field.getValue().asText())
-                        .collect(Collectors.joining("&"));
-                // Only cards are refunded. An unknown order has no type.
-                if (form.matches(".*&PaymentType=(Credit_CreditCard)?&.*")) {
-                    playEcPayOrder(playback, form, detail, key, iv);
-                }
-            }
-            playback.compareFake("TWD", "");
-        }
-    }
-
-    /** {@code detail}: the one recorded card detail. It stands for that of each order whose record has no {@code gwsr}. */
-    private static void playEcPayOrder(Playback playback, String form, JsonNode detail, String key, String iv)
-            throws GeneralSecurityException {
-        JsonNode order = fields(form);
-        Cipher aes = Cipher.getInstance("AES/CBC/PKCS5Padding");
-        aes.init(
-                Cipher.ENCRYPT_MODE,
-                new SecretKeySpec(key.getBytes(UTF_8), "AES"),
-                new IvParameterSpec(iv.getBytes(UTF_8)));
-        byte[] data = aes.doFinal(URLEncoder.encode(detail.toString(), UTF_8).getBytes(UTF_8));
-        playback.assume(
-                "/1.0.0/CreditDetail/QueryTrade",
-                "{\"TransCode\":1,\"Data\":\"" + Base64.getEncoder().encodeToString(data) + "\"}");
-
-        boolean isPaid = order.path("TradeStatus").asText().equals("1");
-        String dollars = isPaid ? order.path("TradeAmt").asText() : "1";
-        String gwsr = order.path("gwsr").asText(detail.at("/RtnValue/TradeID").asText());
-        playback.assume("/CreditDetail/QueryTrade/V2", """
-            {"RtnMsg":"","RtnValue":{"TradeID":"%s","amount":"%2$s","status":"已關帳",
-            "close_data":[{"status":"已關帳","amount":"%2$s"}]}}\
-            """.formatted(gwsr, dollars));
-        playback.answer("/Cashier/QueryTradeInfo/V5", 200, form);
-        TestAccount account = playback.account(
-                Map.of("merchant-id", order.path("MerchantID").asText(), "hash-key", key, "hash-iv", iv));
-        String id = order.path("MerchantTradeNo").asText() + "/"
-                + (isPaid ? order.path("TradeNo").asText() : "1") + "/" + gwsr;
-        Money amount = money(dollars, "TWD");
-        String says = isPaid ? Meanings.payment(amount, 0) : NO_SUCH_PAYMENT;
-        playback.judge("signed order", id, says, ofPayment(account, id, amount));
-    }
-
-    /** The keys are those of the example in NewebPay's manual. */
-    @Test
-    void newebpay() throws IOException {
-        try (var playback = new Playback(new NewebPayProvider())) {
-            String tests = "omnipay-taiwan/omnipay-newebpay/tests/";
-            String php = text(tests + "Message/FetchTransactionRequestTest.php");
-            TestAccount account = playback.account(Map.of(
-                    "merchant-id", literalAfter("'MerchantID' =>", php).asText(),
-                    "hash-key", literalAfter("'HashKey' =>", php).asText(),
-                    "hash-iv", literalAfter("'HashIV' =>", php).asText()));
-
-            JsonNode query = json(text(tests + "Mock/FetchTransactionSuccessJSON.txt")
-                    .lines()
-                    .toList()
-                    .getLast());
-            JsonNode payment = query.path("Result");
-            playback.answer("/API/QueryTradeInfo", 200, query);
-            Money amount = money(payment.path("Amt").asText(), "TWD");
-            long captured = payment.path("CloseStatus").asText().equals("3") ? amount.minor() : 0;
-            String says = Meanings.payment(new Money(captured, "TWD"), 0);
-            playback.judge("signed payment", tests, says, ofPayment(account, newebPayId(payment), amount));
-
-            // It was asked for as a form, and we ask for JSON.
-            JsonNode refusal = fields(
-                    text(tests + "Mock/RefundFailed.txt").lines().toList().getLast());
-            playback.assume(
-                    "/API/CreditCard/Close",
-                    JSON.valueToTree(Map.of("Status", refusal.path("Status"), "Result", refusal)));
-            playback.judge("refusal", tests, DECLINED, send(account, newebPayId(refusal), amount));
-            // The recorded payment is not captured yet.
-            playback.compareFake("TWD", "", "CloseAmt");
-        }
-    }
-
-    private static String newebPayId(JsonNode trade) {
-        return trade.path("MerchantOrderNo").asText() + "/"
-                + trade.path("TradeNo").asText();
-    }
-
-    @Test
-    void linepay() throws IOException {
-        try (var playback = new Playback(new LinePayProvider())) {
-            TestAccount account = playback.account(Map.of());
-            JsonNode details = linePayReply("payment-details.md");
-            JsonNode payment = details.at("/info/0");
-            String id = payment.path("transactionId").asText();
-            Money paid = money(payment.at("/payInfo/0/amount").asText(), "TWD");
-            Money refunded = money(payment.at("/refundList/0/refundAmount").asText(), "TWD");
-            playback.answer("/v4/payments", 200, details);
-            playback.judge("payment", id, Meanings.payment(paid, refunded.minor()), ofPayment(account, id, paid));
-
-            JsonNode refund = linePayReply("refund.md");
-            playback.answer("/v4/payments/" + id + "/refund", 200, refund);
-            // The reply names no amount, so it proves nothing yet.
-            playback.judge(
-                    "refund", id, "pending as " + refund.at("/info/refundTransactionId"), send(account, id, refunded));
-            playback.compareFake("TWD", "");
-        }
-    }
-
-    /** The library that printed these replies has put their ids into quotes. LINE Pay sends numbers. */
-    private static JsonNode linePayReply(String page) throws IOException {
-        String text = text("enylin/line-pay-merchant/docs/api-reference/" + page);
-        return literalAfter("```json", text.replaceAll("\"(\\d{19})\"", "$1")).path("body");
-    }
-
     private static String send(TestAccount account, String payment, Money amount) {
         return Meanings.of(account.gateway().send(account.newSendRequest(payment, amount)));
-    }
-
-    private static JsonNode fields(String form) {
-        ObjectNode fields = JSON.createObjectNode();
-        Stream.of(form.split("&")).map(field -> field.split("=", 2)).forEach(field -> fields.put(field[0], field[1]));
-        return fields;
     }
 
     private static Money money(JsonNode amount, String valueField, String currencyField) {

@@ -190,8 +190,7 @@ class DirectChargeTest {
     }
 
     private static PaymentQuery query(String payment, String seller) {
-        return new PaymentQuery(
-                "stripe", "acct_1/test", payment, TEN, null, 0L, null, seller, SendRequest.CallerFields.NONE);
+        return new PaymentQuery("stripe", "acct_1/test", payment, TEN, null, 0L, seller, SendRequest.CallerFields.NONE);
     }
 
     private TestAccount account(String transfer, String fee) {

@@ -76,15 +76,7 @@ public abstract class ProviderFixture {
     /** The query that fetches the payment from the provider before {@link #sendRequest} is sent. The refund is for the whole payment. */
     protected final PaymentQuery paymentQuery() {
         return new PaymentQuery(
-                type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L, amount());
-    }
-
-    /**
-     * The reply to {@link #paymentQuery} when the payment is fully refunded. Override it if the provider cannot look up single refunds, and
-     * we recognise one by the rise of the payment's refunded total.
-     */
-    protected Reaction whollyRefunded() {
-        throw new AssertionError("override whollyRefunded if the contract goes by the difference, and else payment");
+                type().name(), account(), paymentId(), amount(), sendRequest().providerKey(), 0L);
     }
 
     /**
@@ -92,7 +84,7 @@ public abstract class ProviderFixture {
      * {@link ProviderGateway#findPayment}, to test that method and {@link ProviderGateway#readPayment} against each other.
      */
     protected List<Reaction> payment() {
-        return List.of(whollyRefunded());
+        throw new AssertionError("the adapter implements findPayment: override payment");
     }
 
     /** A reply to the refund request that shows the refund as {@code reported}; null if this provider's replies cannot show that. */

@@ -26,7 +26,6 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundFields;
 import dev.refundfence.provider.RefundFields.FieldType;
-import dev.refundfence.provider.RefundedTotal;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
@@ -87,11 +86,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
         addSendTests(cases);
         addReplyTests(cases, "a send", ProviderGateway::send, this::reply);
-        if (type().contract().looksUpByDifference()) {
-            cases.put("a read shows the payment's refunded total", this::checkRefundedTotal);
-        } else {
-            type().contract().lookup().ways().forEach(way -> addLookUpTests(cases, way));
-        }
+        type().contract().lookup().ways().forEach(way -> addLookUpTests(cases, way));
         if (type().contract().canReadRefundsOfPayment()) {
             cases.put("a payment that cannot be read is not shown", this::checkUnreadablePayment);
         }
@@ -131,13 +126,7 @@ public abstract class ProviderSuite extends ProviderFixture {
         SendRequest send = sendRequestWith(Map.of(), fields);
         // A field may apply only to a payment that is shared with a seller.
         var read = new PaymentRead.Described(
-                amount(),
-                null,
-                false,
-                PaymentRead.RefundCoverage.EXPLAINED,
-                null,
-                null,
-                PaymentRead.Split.TRANSFER_AND_FEE);
+                amount(), null, false, PaymentRead.RefundCoverage.EXPLAINED, null, PaymentRead.Split.TRANSFER_AND_FEE);
         String request = gateway.render(send, read);
 
         assertThat(gateway.isRequestFor(send, request)).isTrue();
@@ -208,8 +197,12 @@ public abstract class ProviderSuite extends ProviderFixture {
                 .isFalse();
     }
 
+    private boolean takesKey() {
+        return type().contract().key().resend() != ProviderContract.Resend.NO_KEY;
+    }
+
     private void addSendTests(Map<String, Executable> cases) {
-        if (type().contract().key().resend() != ProviderContract.Resend.NO_KEY) {
+        if (takesKey()) {
             cases.put(
                     "a send has our key",
                     () -> assertThat(send(refusalReply()).requests().getFirst())
@@ -376,19 +369,6 @@ public abstract class ProviderSuite extends ProviderFixture {
         }
     }
 
-    private void checkRefundedTotal() throws IOException {
-        try (RawServer server = new RawServer(sideReplies(), whollyRefunded())) {
-            var shown = (PaymentRead.Described) gateway(server.address(), LONG_TIMEOUT)
-                    .readPayment(paymentQuery())
-                    .read();
-            RefundedTotal total = Objects.requireNonNull(shown.total());
-            assertThat(List.of(shown.captured().minor(), total.minor())).containsOnly(amount().minor());
-            assertThat(total.evidence())
-                    .doesNotContain(PERSONAL_DATA)
-                    .doesNotContain(credentials().values());
-        }
-    }
-
     private void addWebhookTests(Map<String, Executable> cases) {
         for (RefundCase reported : RefundCase.values()) {
             cases.put("a webhook shows " + reported, () -> {
@@ -397,8 +377,7 @@ public abstract class ProviderSuite extends ProviderFixture {
                 Reply evidence = event.isUnreadable() ? new Reply("", null, "") : event.reply();
                 checkOutcomeAndEvidence(reported, event.outcomeFor().apply(sendRequest()), evidence);
                 if (reported == RefundCase.DONE) {
-                    assertThat(event.refundRef().providerKey())
-                            .isEqualTo(sendRequest().providerKey().value());
+                    checkWebhookNamesOurRefund(event.refundRef());
                 }
             });
         }
@@ -426,6 +405,15 @@ public abstract class ProviderSuite extends ProviderFixture {
                 }
             }
         });
+    }
+
+    private void checkWebhookNamesOurRefund(ProviderEvent.RefundRef named) {
+        if (takesKey()) {
+            assertThat(named.providerKey())
+                    .isEqualTo(sendRequest().providerKey().value());
+        } else {
+            assertThat(named.providerRefundId()).isEqualTo(sendAndGetRefundId());
+        }
     }
 
     private void checkOutcomeAndEvidence(RefundCase reported, ProviderOutcome outcome, @Nullable Reply evidence) {

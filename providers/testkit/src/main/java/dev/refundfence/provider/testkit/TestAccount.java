@@ -75,10 +75,9 @@ public final class TestAccount {
                 type.name(), settings.account(), send.providerPaymentId(), send.amount(), send.providerKey(), 0L));
     }
 
-    /** Fetches a payment from the provider while no refund is being sent. {@code registered} is its amount in our records. */
-    public PaymentRead readPayment(String payment, Money registered) {
-        return gateway.readPayment(
-                        new PaymentQuery(type.name(), settings.account(), payment, registered, null, null, registered))
+    /** Fetches a payment from the provider while no refund is being sent. {@code amount} is what is about to be paid. */
+    public PaymentRead readPayment(String payment, Money amount) {
+        return gateway.readPayment(new PaymentQuery(type.name(), settings.account(), payment, amount, null, null))
                 .read();
     }
 
