@@ -206,15 +206,14 @@ class CircuitBreakerTest {
                     store,
                     new ReportedRefund("by-hand", payment, new Money(500, "EUR"), ReportedRefund.Status.SUCCEEDED));
         }
-        var totalDiffers = new ProviderOutcome.NotSent(StopReason.TOTAL_DIFFERS);
-        send(job, totalDiffers);
+        var unexplained = new ProviderOutcome.NotSent(StopReason.REFUNDS_UNEXPLAINED);
+        send(job, unexplained);
         store.rows.goesBy(job, "25 HOUR");
         open();
 
-        send(job, totalDiffers);
+        send(job, unexplained);
 
-        assertThat(store.rows.job(job).getReviewReason())
-                .isEqualTo(isOtherMoneyReported ? ReviewReason.REFUNDED_OUTSIDE : ReviewReason.TOTAL_DIFFERS);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
     }
 
     @Test

@@ -50,7 +50,8 @@ class RegistrationsTest {
         String payment = store.payment(100, "HRK");
         ValidRefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
 
-        assertThat(register(payment, "debit-" + payment, new Money(100, "HRK"))).isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
+        assertThat(register(payment, "debit-" + payment, new Money(100, "HRK")))
+                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
         assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
         assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
     }
@@ -60,6 +61,7 @@ class RegistrationsTest {
                 .register(new ValidPaymentRequest(
                         StoreFixture.SHOP,
                         id,
-                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider), captured));
+                        new ValidPaymentRequest.ProviderRef("ledger", null, atProvider),
+                        captured));
     }
 }

@@ -164,10 +164,7 @@ class LateEvidenceTest {
         store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
         provider.answersNext(send -> reply(answer));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        var calls = new OutflowCalls(
-                lookUps,
-                new EvidenceInbox(store.transactions),
-                provider.alone());
+        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone());
         WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState().word();
     }

@@ -125,8 +125,7 @@ class ReadsAgainstBooksTest extends ReadablePayment {
     /** As at PayPal for a capture without an order: every read is too short, so a request for a read would never end. */
     @Test
     void a_short_list_that_shows_no_new_money_leaves_no_request_for_a_read() {
-        var query =
-                new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null);
+        var query = new PaymentQuery(books.source().provider(), provider.name, provider.name, THIRTY, null, null);
 
         books.inbox.followUpIncompleteList(
                 books.source(), query, List.of(), new PaymentHint(List.of(provider.name), new Money(0, "EUR")));

@@ -46,7 +46,13 @@ final class BatchDesk {
                 2,
                 List.of(key),
                 new BatchLine.Request(
-                        new OperationKey(key), id, cents, Product.CURRENCY, carriesPayment ? carried : null, null, Map.of()));
+                        new OperationKey(key),
+                        id,
+                        cents,
+                        Product.CURRENCY,
+                        carriesPayment ? carried : null,
+                        null,
+                        Map.of()));
     }
 
     /** Returns the batch's id. */

@@ -135,10 +135,7 @@ final class InboxJudge {
     private boolean hasCause(Case open, Request request, Plan plan) {
         int payment = open.payment();
         return switch (open.reason()) {
-            case "outcome_unknown",
-                    "no_resend_guarantee",
-                    "declined_after_unknown",
-                    "ambiguous_lookup" ->
+            case "outcome_unknown", "no_resend_guarantee", "declined_after_unknown", "ambiguous_lookup" ->
                 (request.wasUnanswered
                                 || request.metSilence
                                 || truth.hasPayout(payment, own -> own.request == request && own.hasVanished))
@@ -161,10 +158,7 @@ final class InboxJudge {
             case "not_captured" -> truth.debit != BankDebit.State.ARRIVED || !truth.debitEndIsTold;
             case "exceeds_captured" -> knowledge.mostGone(payment) > truth.stated[payment];
             case "succeeded_after_failed" ->
-                truth.hasPayout(
-                        payment,
-                        payout -> payout.mayCount()
-                                && payout.request == request);
+                truth.hasPayout(payment, payout -> payout.mayCount() && payout.request == request);
             case "booking_differs", "not_paid_after_all" ->
                 request.closedByHand || truth.hasPayout(payment, own -> own.request == request && isUnexpected(own));
 
@@ -175,7 +169,7 @@ final class InboxJudge {
 
     private boolean isShownAsPaid(Request request) {
         return truth.sentFor(request).stream()
-                        .anyMatch(own -> own.status == Status.PAID && own.statusIsTold && own.cents == request.cents);
+                .anyMatch(own -> own.status == Status.PAID && own.statusIsTold && own.cents == request.cents);
     }
 
     private boolean hasOtherMoney(Request request, Plan plan) {

@@ -44,8 +44,7 @@ final class Operators {
     private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
 
-    Operators(
-            Truth truth, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
+    Operators(Truth truth, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
         this.truth = truth;
         this.desk = desk;
         this.shop = shop;

@@ -310,8 +310,7 @@ class Product {
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> contract);
-        outside = new OutflowCalls(
-                new OutflowLookUps(transactions, lease), inbox, providers);
+        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
         holds = new Holds(transactions);
         watch = new FailoverMonitor(new Transactions(database), new InMemoryBindingStore(), WATCH);
     }

@@ -111,7 +111,8 @@ final class ProgressJudge {
 
     /** Whether the product can confirm somebody else's refund without a person. The webhook must be a proof, or a lookup must confirm it. */
     private boolean canProveOutsideRefund() {
-        return contract.capabilities().webhookIsProof() || !contract.lookup().ways().isEmpty();
+        return contract.capabilities().webhookIsProof()
+                || !contract.lookup().ways().isEmpty();
     }
 
     /** The product cannot tell an operator's request for a new debt from one for the debt of a later, unpaid or equal refund. */

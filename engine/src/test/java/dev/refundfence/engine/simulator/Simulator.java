@@ -23,16 +23,8 @@ final class Simulator implements AutoCloseable {
     private static final String ARCHETYPE = "archetype";
 
     /** A repeated one is likelier. */
-    private static final List<String> PROVIDERS = List.of(
-            "stripe",
-            "stripe",
-            "stripe",
-            "adyen",
-            "adyen",
-            "adyen",
-            "paypal",
-            "mollie",
-            ARCHETYPE);
+    private static final List<String> PROVIDERS =
+            List.of("stripe", "stripe", "stripe", "adyen", "adyen", "adyen", "paypal", "mollie", ARCHETYPE);
 
     private final Stage stage = new Stage();
     private final Play.Wiring wiring;

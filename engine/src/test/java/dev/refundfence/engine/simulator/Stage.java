@@ -165,8 +165,7 @@ final class Stage implements AutoCloseable {
                     List.of(values.get("webhook-secrets")),
                     values);
             ProviderType type = installed(story.brand().word());
-            return new Adapter(
-                    type.open(settings), type.webhookReader(settings));
+            return new Adapter(type.open(settings), type.webhookReader(settings));
         });
     }
 

@@ -31,8 +31,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
             case "invented_chargeback" ->
                 new Line(Entry.CHARGEBACK, api.id(Way.DISPUTE, 98), 3_000, truth.payment, null);
             // The bank takes the money when a dispute opens, so a file shows it whatever the result.
-            case "early_chargeback" ->
-                dispute == null ? null : line(Entry.CHARGEBACK, dispute);
+            case "early_chargeback" -> dispute == null ? null : line(Entry.CHARGEBACK, dispute);
             case "says_paid" ->
                 asked == null
                         ? null

@@ -270,11 +270,7 @@ enum PolicyRow {
     NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review refused_for_now", """
             at once | claim-send 0 | no_payment | usual | 1 | review refused_for_now
             """),
-    NOT_SENT_WAITS(
-            "NotSent",
-            "it waits for a capture; `unknown-for` does not run",
-            "reschedule",
-            """
+    NOT_SENT_WAITS("NotSent", "it waits for a capture; `unknown-for` does not run", "reschedule", """
             a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | usual | 2159900 | reschedule send 100.0s
             a debit after 20 days  | stopped 0 not_captured, stopped 1728000 not_captured | not_captured | usual | 1728000 | reschedule send 72000.0s
             an error at the deadline | stopped 0 not_captured, claim-send 2160000    | not_sent | usual | 2160000 | reschedule send 2.0s

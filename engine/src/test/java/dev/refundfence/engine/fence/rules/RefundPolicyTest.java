@@ -131,9 +131,7 @@ class RefundPolicyTest {
             case "failed_early" -> new Failed("re_1", "early", ReviewReason.NOT_CAPTURED);
             case "too_early" -> new Declined("early", ReviewReason.NOT_CAPTURED, false);
             case "seller_low" -> new Declined("low", ReviewReason.SELLER_BALANCE_LOW, false);
-            case "not_captured",
-                    "seller_disconnected",
-                    "capture_ended" -> new NotSent(StopReason.of(words));
+            case "not_captured", "seller_disconnected", "capture_ended" -> new NotSent(StopReason.of(words));
             case "no_payment" -> new NotSent(StopReason.PAYMENT_NOT_FOUND);
             case "not_found" -> new NotFound("by key");
             case "ambiguous" -> new Ambiguous(List.of("re_1", "re_2"));

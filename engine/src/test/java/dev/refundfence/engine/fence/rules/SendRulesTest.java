@@ -201,8 +201,8 @@ class SendRulesTest {
                 List.of(
                         ClaimFacts.unsent(REFUND, 30, ACCEPTED),
                         new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, null, other, false, true, false, null, false, unpaid,
-                                false, null, null, false, false)),
+                                OTHER, "other", 30, BEFORE, null, other, false, true, false, null, false, unpaid, false,
+                                null, null, false, false)),
                 outflows,
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))
