@@ -119,7 +119,7 @@ public final class OutflowCalls {
      * show which refunds make up an UNEXPLAINED amount, but shows no dispute or transfer.
      */
     private static boolean canCheckByReadingPayment(ProviderContract contract, Outflow outflow) {
-        return outflow.kind() == OutflowKind.UNEXPLAINED && outflow.amount() != null
+        return (outflow.kind() == OutflowKind.UNEXPLAINED && outflow.amount() != null)
                 ? contract.canReadRefundsOfPayment()
                 : contract.capabilities().readsPayment();
     }
