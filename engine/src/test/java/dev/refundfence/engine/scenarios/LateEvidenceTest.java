@@ -8,7 +8,6 @@ import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.calls.Worker;
-import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
@@ -165,11 +164,7 @@ class LateEvidenceTest {
         store.rows.execute("UPDATE outflows SET next_look_up_at = IF(job_id = " + job + ", UTC_TIMESTAMP(6), NULL)");
         provider.answersNext(send -> reply(answer));
         var lookUps = new OutflowLookUps(store.transactions, Duration.ofHours(1));
-        var calls = new OutflowCalls(
-                lookUps,
-                new EvidenceInbox(store.transactions),
-                provider.alone(),
-                new ProviderControls(store.transactions));
+        var calls = new OutflowCalls(lookUps, new EvidenceInbox(store.transactions), provider.alone());
         WithoutTemporal.lookUpDue(calls, store.transactions, StoreFixture.LEDGER, StoreFixture.ACCOUNT);
         return store.rows.job(job).getState().word();
     }
