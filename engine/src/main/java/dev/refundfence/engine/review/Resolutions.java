@@ -438,10 +438,6 @@ public final class Resolutions {
             return refused;
         }
         PaymentQuery query = reads.requiredQuery(resolution, isApproval);
-        // A bulk decision fetches no payments: hundreds of calls at once could exceed the provider's rate limit.
-        if (query != null && mode == DecisionMode.BULK) {
-            return new Refused(Obstacle.NOT_IN_BULK, "its payment must be read first: decide it by itself");
-        }
         if (query != null && locked.read() == null) {
             return new ReadFirst(query, DatabaseClock.read(locked.rows().sql()));
         }
