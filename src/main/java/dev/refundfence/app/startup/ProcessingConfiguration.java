@@ -103,10 +103,7 @@ public class ProcessingConfiguration {
 
     @Bean
     OutflowCalls outflowCalls(
-            Transactions transactions,
-            EvidenceInbox inbox,
-            Providers providers,
-            RefundsProperties properties) {
+            Transactions transactions, EvidenceInbox inbox, Providers providers, RefundsProperties properties) {
         return new OutflowCalls(new OutflowLookUps(transactions, properties.lease()), inbox, providers);
     }
 }

@@ -173,8 +173,7 @@ class NoRequestIsForgottenIT {
     private static String withHistory(Purchase purchase, String moreFields) {
         return """
                 {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR",
-                "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(
-                        purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
+                "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
     }
 
     private static void reportDispute(Purchase purchase, String status) throws InterruptedException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
+import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.fake.FakeProvider;
 import java.time.Duration;
@@ -89,6 +90,10 @@ class ProvidersWordCountsIT {
         purchase.deliver(purchase.lastEvent());
         assertThat(purchase.awaitDecision("after")).isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
+    }
+
+    private static String providersPage() {
+        return RefusalScene.desk().open("/desk/providers").text();
     }
 
     private static Purchase chargedBack() throws InterruptedException {

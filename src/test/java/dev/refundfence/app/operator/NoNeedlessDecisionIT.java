@@ -80,8 +80,7 @@ class NoNeedlessDecisionIT {
     private Purchase claimedByAStalledWorker(String provider) {
         Purchase purchase = Purchase.at(provider);
         new StalledWorker(intake, claims)
-                .acceptAndClaim(
-                        Purchase.CALLER, purchase.key("unsent"), purchase.id(), new Money(3_000, "EUR"));
+                .acceptAndClaim(Purchase.CALLER, purchase.key("unsent"), purchase.id(), new Money(3_000, "EUR"));
         return purchase;
     }
 

@@ -46,8 +46,7 @@ public record Purchase(String provider, String id) {
         Purchase purchase = unregisteredAt(provider);
         String body = """
                 {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR"}""";
-        Response registered =
-                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id));
+        Response registered = SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id));
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
         return purchase;
     }

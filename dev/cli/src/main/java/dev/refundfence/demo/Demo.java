@@ -82,8 +82,7 @@ final class Demo implements Callable<Integer> {
     @Option(
             names = "--provider",
             paramLabel = "NAME",
-            description =
-                    "In place of the ledger, our fake for stripe, adyen, paypal or mollie. No account is needed.")
+            description = "In place of the ledger, our fake for stripe, adyen, paypal or mollie. No account is needed.")
     private String provider = LEDGER;
 
     @Option(names = "--keep", description = "Leave the stack up afterwards, until Ctrl-C, and print its addresses.")

@@ -40,10 +40,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
      * @param shopPayments all payments of the shop; only those that {@code requests} refer to are captured
      */
     boolean run(List<RefundRequest> requests, List<ShopPayment> shopPayments) {
-        return run(
-                requests,
-                shopPayments,
-                payments -> FaultScenario.all(requests, payments, provider.hasLookUp()));
+        return run(requests, shopPayments, payments -> FaultScenario.all(requests, payments, provider.hasLookUp()));
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */

@@ -29,8 +29,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     }
 
     /** The demo's scenarios. Some hit every n-th request; the others each hit one of {@code payments}. */
-    static List<FaultScenario> all(
-            List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved"),
                 new FaultScenario(

@@ -39,12 +39,11 @@ class FakeProviderDemoIT {
         if (from != null) {
             assertThat(FakeProvider.PROVIDERS).as("providers.from").contains(from);
         }
-        long first = from == null
-                ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7
-                : FakeProvider.PROVIDERS.indexOf(from);
+        long first =
+                from == null ? LocalDate.now(ZoneOffset.UTC).toEpochDay() / 7 : FakeProvider.PROVIDERS.indexOf(from);
         return IntStream.range(0, Integer.getInteger("providers.count", FakeProvider.PROVIDERS.size()))
-                .mapToObj(index -> FakeProvider.PROVIDERS.get(
-                        Math.floorMod(first + index, FakeProvider.PROVIDERS.size())));
+                .mapToObj(index ->
+                        FakeProvider.PROVIDERS.get(Math.floorMod(first + index, FakeProvider.PROVIDERS.size())));
     }
 
     @ParameterizedTest

@@ -72,7 +72,9 @@ public record DecisionForm(
     public static DecisionForm prefilledFor(RefundViewModel view) {
         String currency = view.refund().currency();
         Outflow payout = view.provenPayout();
-        return payout == null || payout.amount() == null ? EMPTY : booking(payout.reference(), payout.amount(), currency);
+        return payout == null || payout.amount() == null
+                ? EMPTY
+                : booking(payout.reference(), payout.amount(), currency);
     }
 
     private static DecisionForm booking(String providerRefundId, Money paid, String requestedCurrency) {

@@ -216,9 +216,7 @@ public record RefundViewModel(
 
     /** Whether the next step is taken on the payment's page. */
     public boolean continuesOnPaymentPage() {
-        return waitsForCase()
-                || awaitsConfirmationOfOtherMoney()
-                || isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED);
+        return waitsForCase() || awaitsConfirmationOfOtherMoney() || isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED);
     }
 
     private boolean isTransferAwaitingApproval(OutflowEntry own) {

@@ -127,11 +127,7 @@ public final class Timeline {
         if (called == null) {
             return;
         }
-        add(
-                called,
-                "",
-                message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider),
-                null);
+        add(called, "", message(claim.kind().equals("send") ? "timeline.sent" : "timeline.looked_up", provider), null);
         boolean answered =
                 details.evidence().stream().anyMatch(seen -> Objects.equals(seen.attempt(), claim.attempt()));
         if (!answered && claim.endedAt() != null) {
