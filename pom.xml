@@ -94,6 +94,8 @@
     <tests.tuning>-Xmx1g "@${maven.multiModuleProjectDirectory}/.mvn/short-lived.options"</tests.tuning>
     <!-- The tests of engine and src run while no other module is left to build, and one JVM uses only one core. -->
     <large.module.forks>2</large.module.forks>
+    <!-- Each fork starts an application with its servers, which is not worth it for the ordinary suite's few end-to-end tests. -->
+    <end.to.end.forks>1</end.to.end.forks>
     <!-- The ordinary suite. The profiles slow and long choose the other tiers: see docs/how-to/test.md. -->
     <excludedGroups>slow,long</excludedGroups>
     <!-- What the tests print goes to target/surefire-reports and target/failsafe-reports. -->
@@ -320,6 +322,8 @@
       <id>slow</id>
       <properties>
         <excludedGroups>long</excludedGroups>
+        <!-- An end-to-end test waits about half of the time. -->
+        <end.to.end.forks>2</end.to.end.forks>
       </properties>
     </profile>
 

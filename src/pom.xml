@@ -226,8 +226,9 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Any order works. This one is the same on every machine. -->
+          <!-- Any order works. With one fork, this one is the same on every machine. -->
           <runOrder>alphabetical</runOrder>
+          <forkCount>${end.to.end.forks}</forkCount>
         </configuration>
       </plugin>
     </plugins>

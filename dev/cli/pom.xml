@@ -66,7 +66,10 @@
       </dependencies>
       <build>
         <plugins>
-          <plugin><artifactId>maven-failsafe-plugin</artifactId></plugin>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration><forkCount>${end.to.end.forks}</forkCount></configuration>
+          </plugin>
         </plugins>
       </build>
     </profile>

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the commands of docs/how-to/try-a-test-account.md against the Stripe fake, and pastes what they print. Needs curl. */
 @Tag("service")
 @Tag("slow")
-class TestAccountIT {
+class UpWithProviderIT {
 
     @Test
     void test_key_leads_to_one_refund_and_appears_in_no_log_or_command_line() throws Exception {
