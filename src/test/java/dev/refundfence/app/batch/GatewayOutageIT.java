@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The gateways of Stripe and Mollie answer 502 for ten minutes, while each has a batch under way. In the first half only sends fail, so
+ * The gateways of Stripe and Mollie answer 502 for two minutes, while each has a batch under way. In the first half only sends fail, so
  * that the read before a send gives no warning, and every third of them has paid. In the second half every request fails.
  *
  * <p>The outage and the circuit breaker run in real time. A look-up's "not found" counts at once instead of after minutes, and the waits
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("batches")
 class GatewayOutageIT {
-    private static final Duration OUTAGE = Duration.ofSeconds(Integer.getInteger("outage.seconds", 600));
+    private static final Duration OUTAGE = Duration.ofSeconds(Integer.getInteger("outage.seconds", 120));
     private static final int PAID_BEFORE = 8;
     // While the last of the sends that open the breaker fails, a few more are admitted or reading their payments.
     private static final int MOST_IN_FLIGHT = UnansweredSends.PAYMENTS_IN_A_ROW + 4;

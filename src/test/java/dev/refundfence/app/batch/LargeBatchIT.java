@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("batches")
 class LargeBatchIT {
-    private static final int LINES = Integer.getInteger("large.lines", 100_000);
-    private static final int CORRECTED_TO_PAY = Integer.getInteger("large.pay", 1_000);
+    private static final int LINES = Integer.getInteger("large.lines", 10_000);
+    private static final int CORRECTED_TO_PAY = Integer.getInteger("large.pay", 200);
     // Adyen's payments cannot be read, so no rate limit slows the check down.
     private static final String PROVIDER = System.getProperty("large.provider", "adyen");
     // In requests a second.

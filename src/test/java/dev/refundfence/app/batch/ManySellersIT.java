@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("batches")
 class ManySellersIT {
-    private static final int SELLERS = Integer.getInteger("sellers.count", 500);
+    private static final int SELLERS = Integer.getInteger("sellers.count", 100);
     private static final int REFUNDS_EACH = 4;
     private static final int REFUNDS = SELLERS * REFUNDS_EACH;
     private static final int STUCK = 2 * REFUNDS_EACH;

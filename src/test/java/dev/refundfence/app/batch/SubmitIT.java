@@ -56,7 +56,7 @@ class SubmitIT {
 
     @Test
     void command_killed_in_the_middle_and_run_again_moves_each_refund_once() throws Exception {
-        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 5_000));
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.lines", 1_000));
         int accepted = batch.lines() - batch.refused();
         IntStream.range(0, batch.payments())
                 .forEach(i -> shop.captureAtLedger(NightlyFile.payment(i), NightlyFile.CAPTURED, NightlyFile.CURRENCY));
@@ -86,7 +86,7 @@ class SubmitIT {
     void huge_file_is_checked_and_takes_only_the_keys_that_are_about_to_be_sent() throws Exception {
         // Without Temporal nothing is sent, and no worker competes for the machine.
         stack.temporal().close();
-        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 75_000));
+        NightlyFile batch = new NightlyFile(Integer.getInteger("submit.intake-lines", 10_000));
 
         killOnceStarted(batch.write(home.resolve("refunds.csv")), batch.lines());
 

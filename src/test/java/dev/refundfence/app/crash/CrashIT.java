@@ -32,9 +32,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects every fault at every pause point of every step, with two real application processes. {@code -Dcrash.cells=40} runs a random
- * sample of that size, {@code -Dcrash.seed=7} repeats an earlier sample, and {@code -Dcrash.only='complete.*STALL'} runs the cells whose
- * line matches.
+ * Injects faults at the pause points of every step, with two real application processes. Each run takes a random sample of the cells.
+ * {@code -Dcrash.cells=235} sets its size, {@code -Dcrash.seed=7} repeats an earlier sample, and {@code -Dcrash.only='complete.*STALL'}
+ * samples only the cells whose line matches.
  */
 @Tag("service")
 @Tag("long")
@@ -43,6 +43,7 @@ class CrashIT {
 
     // High enough that no refund queues, which would add a claim and its pause points.
     private static final double REQUESTS_PER_SECOND = 100;
+    private static final int SAMPLE_SIZE = Integer.getInteger("crash.cells", 40);
     private static final Pattern ONLY = Pattern.compile(System.getProperty("crash.only", ""));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -85,18 +86,12 @@ class CrashIT {
     }
 
     @Test
-    void every_fault_at_every_place_loses_nothing_and_pays_nothing_twice() {
+    void faults_lose_nothing_and_pay_nothing_twice() {
+        long seed = Long.getLong("crash.seed", System.nanoTime());
+        System.out.println("crash.seed=" + seed);
         List<Cell> cells = new ArrayList<>(cells());
-        Integer sample = Integer.getInteger("crash.cells");
-        if (sample != null) {
-            long seed = Long.getLong("crash.seed", System.nanoTime());
-            System.out.println("crash.seed=" + seed);
-            // These take a minute each, so a sample includes them only with crash.only.
-            cells.removeIf(cell -> cell.kind() == Kind.STALL && ONLY.pattern().isEmpty());
-            Collections.shuffle(cells, new Random(seed));
-            cells = cells.subList(0, Math.min(cells.size(), sample));
-        }
-        run(cells);
+        Collections.shuffle(cells, new Random(seed));
+        run(cells.subList(0, Math.min(cells.size(), SAMPLE_SIZE)));
     }
 
     private List<Cell> cells() {

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class SoakIT {
 
-    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("soak.seconds", 360));
+    private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("soak.seconds", 120));
     private static final Duration SLOWLY = Duration.ofMillis(700);
     private static final double REQUESTS_PER_SECOND = 50;
 

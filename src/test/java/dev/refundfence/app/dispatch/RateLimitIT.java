@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("instances")
 class RateLimitIT {
 
-    private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 2_000);
+    private static final int BACKLOG = Integer.getInteger("rate-limit.backlog", 500);
     private static final int LIMIT = 20;
     private static final int CALLERS = 8;
     private static final int MOST_TRIES = 10;

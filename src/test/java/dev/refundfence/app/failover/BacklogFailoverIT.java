@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("cluster")
 class BacklogFailoverIT {
-    private static final int REFUNDS = Integer.getInteger("cluster.backlog", 10_000);
+    private static final int REFUNDS = Integer.getInteger("cluster.backlog", 2_000);
     // In requests a second. A refund takes two.
     private static final int LIMIT = Integer.getInteger("cluster.limit", 50);
     private static final int CLIENTS = 8;

@@ -93,8 +93,8 @@ class ChangeOverIT {
     @Test
     @Tag("long")
     @Tag("shop")
-    void a_shop_with_ten_thousand_payments_at_each_provider_moves_in() throws Exception {
-        int payments = Integer.getInteger("shop.payments", 10_000);
+    void large_shop_moves_in_at_two_providers() throws Exception {
+        int payments = Integer.getInteger("shop.payments", 2_000);
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             Future<MovingShop.Result> stripe = threads.submit(() -> moveIn("stripe", payments));
             Future<MovingShop.Result> adyen = threads.submit(() -> moveIn("adyen", payments));

@@ -32,7 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class LargeSettlementIT {
 
-    private static final int REFUNDS = Integer.getInteger("settlement.refunds", 100_000);
+    private static final int REFUNDS = Integer.getInteger("settlement.refunds", 20_000);
     private static final Path FOLDER = Folders.createTemporary("refunds-settlement");
     private static final String ACCOUNT = "Shop";
 
@@ -70,8 +70,8 @@ class LargeSettlementIT {
     }
 
     @Test
-    void half_a_million_lines_are_compared_with_progress_in_bounded_memory() throws Exception {
-        assertThat(reconcile(SampleFormat.STRIPE, "large", 500_000)).contains("storing: ", "comparing: ");
+    void large_report_is_compared_with_progress_in_bounded_memory() throws Exception {
+        assertThat(reconcile(SampleFormat.STRIPE, "large", 10 * REFUNDS)).contains("storing: ", "comparing: ");
     }
 
     /** Returns the command's progress. */

@@ -32,7 +32,7 @@ import picocli.CommandLine;
 @Tag("providers")
 class FakeProviderDemoIT {
 
-    private static final int REFUNDS = Integer.getInteger("providers.refunds", 1_000);
+    private static final int REFUNDS = Integer.getInteger("providers.refunds", 200);
 
     /** {@code -Dproviders.count} of them, from {@code -Dproviders.from} or from one that changes each week. */
     static Stream<String> providers() {

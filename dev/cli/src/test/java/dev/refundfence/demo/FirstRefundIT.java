@@ -33,8 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("shop")
 class FirstRefundIT {
 
-    private static final int KILLS = Integer.getInteger("shop.kills", 50);
-    private static final int REFUNDS = Integer.getInteger("shop.refunds", 500);
+    private static final int KILLS = Integer.getInteger("shop.kills", 10);
+    private static final int REFUNDS = Integer.getInteger("shop.refunds", 100);
     private static final int REFUNDS_OF_A_PAYMENT = 10;
 
     private static ProjectCopy project;

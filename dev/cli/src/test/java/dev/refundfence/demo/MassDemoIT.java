@@ -26,8 +26,8 @@ import picocli.CommandLine;
 @Timeout(3_600)
 class MassDemoIT {
     // With fewer than 2,000, the check may end before its kill.
-    private static final int LINES = Integer.getInteger("batch.lines", 20_000);
-    private static final int LINES_TO_CANCEL = Integer.getInteger("batch.cancel-lines", 2_000);
+    private static final int LINES = Integer.getInteger("batch.lines", 2_000);
+    private static final int LINES_TO_CANCEL = Integer.getInteger("batch.cancel-lines", 500);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;

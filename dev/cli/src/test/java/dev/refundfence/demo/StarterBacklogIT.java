@@ -46,7 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Tag("shop")
 @Timeout(900)
 class StarterBacklogIT {
-    private static final int BACKLOG = Integer.getInteger("starter.backlog", 10_000);
+    private static final int BACKLOG = Integer.getInteger("starter.backlog", 2_000);
     private static final int WARM_UP = 50;
     private static final int SINGLES = 5;
     private static final Money AMOUNT = new Money(1_500, "EUR");

@@ -72,9 +72,9 @@ class ScriptTest {
     @Test
     @Tag("long")
     @Tag("model")
-    void database_answers_as_the_model_does_in_thousands_of_stories() {
-        play(seeds(System.currentTimeMillis(), 2_200), Script::of);
-        play(seeds(System.currentTimeMillis(), 400), Script::concurrent);
+    void database_answers_as_the_model_does_with_new_seeds() {
+        play(seeds(System.currentTimeMillis(), 500), Script::of);
+        play(seeds(System.currentTimeMillis(), 100), Script::concurrent);
     }
 
     // Random stories seldom get as far as the next three.

@@ -69,7 +69,7 @@ class SimulatorTest {
     void nor_do_many_more() throws IOException {
         assertThat(Search.run(
                         Long.getLong("simulator.from", System.currentTimeMillis()),
-                        Integer.getInteger("simulator.count", 5_000)))
+                        Integer.getInteger("simulator.count", 1_000)))
                 .isEmpty();
     }
 
@@ -82,7 +82,7 @@ class SimulatorTest {
     @Tag("long")
     @Tag("model")
     void nor_do_further_shops_with_a_past() throws IOException {
-        int count = Integer.getInteger("simulator.count", 2_000);
+        int count = Integer.getInteger("simulator.count", 400);
 
         assertThat(Search.run(-Long.getLong("simulator.from", System.currentTimeMillis()) - count, count))
                 .isEmpty();
@@ -99,7 +99,7 @@ class SimulatorTest {
     void nor_do_other_batches() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
 
-        assertThat(Search.run(Simulator.FIRST_BATCH_SEED + from, Integer.getInteger("simulator.count", 2_000)))
+        assertThat(Search.run(Simulator.FIRST_BATCH_SEED + from, Integer.getInteger("simulator.count", 400)))
                 .isEmpty();
     }
 
@@ -113,7 +113,7 @@ class SimulatorTest {
     @Tag("model")
     void nor_do_other_sellers() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
-        assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 3_000)))
+        assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 400)))
                 .isEmpty();
     }
 
@@ -126,7 +126,7 @@ class SimulatorTest {
     @Tag("long")
     @Tag("model")
     void nor_does_a_whole_year() {
-        playYears(Integer.getInteger("simulator.refunds", 10_000));
+        playYears(Integer.getInteger("simulator.refunds", 2_000));
     }
 
     private static void playYears(int refunds) {

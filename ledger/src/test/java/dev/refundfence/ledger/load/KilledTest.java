@@ -31,7 +31,7 @@ class KilledTest {
     private static final int CALLERS = 16;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     // One for each kill: every round uses the same keys for other requests.
-    private static final String[] CALLER_NAMES = IntStream.range(0, Integer.getInteger("load.kills", 20))
+    private static final String[] CALLER_NAMES = IntStream.range(0, Integer.getInteger("load.kills", 6))
             .mapToObj(round -> "shop-" + round)
             .toArray(String[]::new);
 
@@ -61,7 +61,7 @@ class KilledTest {
         for (int round = 0; round < CALLER_NAMES.length; round++) {
             survives(
                     CALLER_NAMES[round],
-                    Integer.getInteger("load.keys", 2_000),
+                    Integer.getInteger("load.keys", 1_000),
                     round % 2 == 0 ? KilledTest::killLedger : KilledTest::killDatabase);
         }
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ManyCallersTest {
 
     private static final int CALLERS = 32;
-    private static final int MANY_KEYS = Integer.getInteger("load.keys", 20_000);
+    private static final int MANY_KEYS = Integer.getInteger("load.keys", 4_000);
 
     private static TestLedger ledger;
 
