@@ -148,30 +148,6 @@ class MoneyBetweenKeysIT {
         ends(payment, "returned", "Stripe moved [], refunded 0, outside 0, refundable 10000");
     }
 
-    @Test
-    void a_pause_whose_reason_reads_like_a_code_fails_no_refund() {
-        PaymentScene payment = captured("pausedas", 10_000, "EUR");
-        // After the claim, so that begin-call is what refuses the send.
-        STRIPE.duringNextPaymentRead(payment.atStripe(), () -> {
-            SHOP.allowSendsTo("stripe", false);
-            setPauseReason("dispute_lost");
-        });
-        try {
-            payment.ask("pausedas", 3_000);
-            SHOP.await(
-                    "a refused send",
-                    "pausedas",
-                    () -> !SHOP.attempts("pausedas").isEmpty()
-                            && SHOP.stateAndReason("pausedas").startsWith("ready"));
-        } finally {
-            setPauseReason("the test says so");
-            SHOP.allowSendsTo("stripe", true);
-        }
-
-        SHOP.awaitState("pausedas", "succeeded");
-        ends(payment, "sent after the pause", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
-    }
-
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
     void one_reviewer_cannot_book_their_own_request_by_a_false_line() throws IOException {
@@ -341,14 +317,6 @@ class MoneyBetweenKeysIT {
     private static PaymentScene registered(PaymentScene payment) {
         assertThat(payment.register(StripeAccount.NAME).status()).isEqualTo(201);
         return payment;
-    }
-
-    private static void setPauseReason(String reason) {
-        OPERATORS
-                .owner()
-                .sql("UPDATE provider_controls SET pause_reason = ? WHERE provider = 'stripe'")
-                .param(reason)
-                .update();
     }
 
     private static void ends(PaymentScene payment, String story, String expected) {

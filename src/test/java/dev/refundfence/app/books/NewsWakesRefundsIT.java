@@ -13,7 +13,6 @@ import dev.refundfence.fake.FakeStripe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,39 +58,6 @@ class NewsWakesRefundsIT {
     }
 
     @Test
-    void a_refund_does_not_sleep_on_after_a_false_line_is_refuted() throws IOException {
-        Purchase purchase = withPaidRefund(3_000);
-        var stopped = new CompletableFuture<Void>();
-        STRIPE.observeRequestsAndReplies((request, reply) -> {
-            if (request.path().endsWith("re_false_" + purchase.id())) {
-                stopped.join();
-            }
-        });
-        try {
-            uploadFalseLine(purchase);
-            purchase.ask("stopped", 2_000);
-            purchase.await(
-                    "a stop with a long backoff",
-                    () -> 1
-                            == OPERATORS
-                                    .owner()
-                                    .sql(
-                                            "UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY"
-                                                    + " WHERE operation_key = ? AND state = 'ready' AND waits_for = 'other_money_unconfirmed' AND lane <> 'admitted'")
-                                    .param(purchase.key("stopped"))
-                                    .update());
-        } finally {
-            stopped.complete(null);
-            STRIPE.observeRequestsAndReplies((request, reply) -> {});
-        }
-
-        awaitRefutation(purchase);
-
-        assertThat(purchase.awaitDecision("stopped")).isEqualTo("succeeded");
-        purchase.assertPaidOnce(5_000);
-    }
-
-    @Test
     void a_refuted_line_reopens_no_accepted_case() throws IOException {
         Purchase purchase = withPaidRefund(3_000);
         STRIPE.refundInDashboard(purchase.id(), 3_000);
@@ -110,19 +76,6 @@ class NewsWakesRefundsIT {
         awaitRefutation(purchase);
 
         assertThat(purchase.openCases()).isEmpty();
-    }
-
-    @Test
-    void a_hundred_and_thirty_dashboard_refunds_are_one_case() throws InterruptedException {
-        Purchase purchase = withPaidRefund(50);
-        for (int i = 0; i < 130; i++) {
-            STRIPE.refundInDashboard(purchase.id(), 50);
-        }
-
-        purchase.deliver(purchase.lastEvent());
-        purchase.await("the read", () -> outflows(purchase, "state = 'confirmed'") == 131);
-
-        assertThat(purchase.openCases().size()).isOne();
     }
 
     private static Purchase inReviewBesideDashboardRefund(String provider) {

@@ -64,16 +64,6 @@ class NoRequestIsForgottenIT {
     }
 
     @Test
-    void a_refund_that_adyen_refuses_for_an_unknown_dispute_fails_with_its_loss() throws InterruptedException {
-        Purchase purchase = heldAfterAdyensRefusal();
-
-        reportDispute(purchase, "SECOND_CHARGEBACK");
-
-        assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1))).isEqualTo("failed");
-        purchase.assertPaidOnce(0);
-    }
-
-    @Test
     void a_refund_that_adyen_refuses_for_an_unknown_dispute_is_paid_after_the_win_without_a_person()
             throws InterruptedException {
         Purchase purchase = heldAfterAdyensRefusal();

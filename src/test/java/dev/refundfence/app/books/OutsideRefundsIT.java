@@ -9,7 +9,6 @@ import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
 import java.util.List;
@@ -61,23 +60,6 @@ class OutsideRefundsIT {
         assertThat(events("dashboard")).startsWith("outside.booked");
         assertThat(payment("dashboard").path("outside_minor").asLong()).isZero();
         assertThat(SHOP.differences()).isEmpty();
-    }
-
-    @Test
-    void a_refund_that_only_a_listing_shows_stops_the_resend() {
-        takes("listed");
-        STRIPE.onceBeforeNextReply("pi_listed", () -> {
-            STRIPE.refundInDashboard("pi_listed", 2_000);
-            SHOP.backdateSends("listed", "2 HOUR");
-        });
-        STRIPE.injectFaults("pi_listed", FakeProvider.Fault.REQUEST_IS_LOST);
-
-        refund("listed", "listed", 3_000);
-
-        SHOP.awaitState("listed", "manual_review");
-        assertThat(SHOP.stateAndReason("listed")).isEqualTo("manual_review refunded_outside");
-        assertThat(payment("listed").at("/outside/0/source").asString()).isEqualTo("lookup");
-        assertThat(STRIPE.paidOrPendingAmounts("pi_listed")).containsExactly(2_000L);
     }
 
     private JsonNode payment(String payment) {

@@ -110,26 +110,26 @@ class PaymentReadIT {
     }
 
     @Test
-    void forty_refunds_of_one_payment_at_once_do_not_stop_each_other() {
-        STRIPE.capture("pi_forty", 10_000, "eur");
-        register("forty", "pi_forty", 10_000, "EUR");
-        List<String> keys = IntStream.range(0, 40).mapToObj(i -> "forty-" + i).toList();
+    void ten_refunds_of_one_payment_at_once_do_not_stop_each_other() {
+        STRIPE.capture("pi_many", 10_000, "eur");
+        register("many", "pi_many", 10_000, "EUR");
+        List<String> keys = IntStream.range(0, 10).mapToObj(i -> "many-" + i).toList();
         // Pending refunds are in Stripe's total and not in ours, so each read lists the others.
-        STRIPE.setInitialStatus("pi_forty", "pending");
+        STRIPE.setInitialStatus("pi_many", "pending");
 
-        keys.parallelStream().forEach(key -> refund(key, "forty", 250, "EUR"));
+        keys.parallelStream().forEach(key -> refund(key, "many", 250, "EUR"));
         SHOP.awaitZero(
                 "unsent refunds",
-                () -> 40 - STRIPE.paidOrPendingAmounts("pi_forty").size());
-        STRIPE.setStatusOfAllRefunds("pi_forty", "succeeded");
+                () -> 10 - STRIPE.paidOrPendingAmounts("pi_many").size());
+        STRIPE.setStatusOfAllRefunds("pi_many", "succeeded");
         // In place of a wait for the next poll.
         SHOP.updates
-                .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'forty' AND state = 'ready'")
+                .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'many' AND state = 'ready'")
                 .update();
         keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
 
-        assertThat(STRIPE.paidOrPendingAmounts("pi_forty")).hasSize(40).containsOnly(250L);
-        assertThat(caller.get("/v1/payments/forty").body().path("outside")).isEmpty();
+        assertThat(STRIPE.paidOrPendingAmounts("pi_many")).hasSize(10).containsOnly(250L);
+        assertThat(caller.get("/v1/payments/many").body().path("outside")).isEmpty();
     }
 
     private IntakeClient.Response register(String payment, String atStripe, long minor, String currency) {

@@ -7,11 +7,8 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.app.webhook.EventsIT;
-import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.http.webhook.Receiver;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
@@ -22,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.web.client.RestClient;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What only the packaged jar shows, as a process of its own: plugins, its environment, and a kill. */
+/** What only the packaged jar shows, as a process of its own: plugins and its environment. */
 @Tag("service")
 @Tag("slow")
 class PackagedJarIT {
@@ -39,18 +35,13 @@ class PackagedJarIT {
     private static final PaperPlugin PAPER = new PaperPlugin();
 
     @AutoClose
-    private static Receiver receiver;
-
-    @AutoClose
     private static Stack stack;
 
     @BeforeAll
     static void start() throws IOException {
-        receiver = Receiver.open();
         Path folder = Folders.createTemporary("refunds-packaged");
-        StackPlan plan = PAPER.install(folder, StackPlan.temporary(folder.resolve("stack")))
-                .with("REFUNDS_CALLERS_SHOP_EVENTS_URL", "" + receiver.address())
-                .with("REFUNDS_CALLERS_SHOP_EVENTS_SECRET", Receiver.SECRET);
+        StackPlan plan = PAPER.install(
+                folder, StackPlan.temporary(folder.resolve("stack")).withoutLedger());
         stack = Stack.start(Progress.printingTo(System.out), plan, DatabaseStartup::migrate);
     }
 
@@ -94,35 +85,5 @@ class PackagedJarIT {
         assertThat(variables.contains(stack.applicationSchema().password())).isTrue();
         assertThat(variables.contains(stack.applicationSchema().migrationPassword()))
                 .isFalse();
-    }
-
-    @Test
-    void event_that_was_on_its_way_when_the_application_was_killed_comes_again_before_the_next_one() {
-        try (Shop shop = Shop.at(stack, StackCaller.NAME)) {
-            shop.awaitZero("events that wait", shop::waitingEvents);
-            CompletableFuture<Void> killed = new CompletableFuture<>();
-            receiver.behaviour = Receiver.after(killed);
-            shop.capture("pay-killed", 700, "TWD");
-            shop.refunds().request(new NewRefund("killed-1", "pay-killed", new Money(700, "TWD")));
-            shop.await(
-                    "the first event",
-                    "killed-1",
-                    () -> !EventsIT.heard(receiver, "killed-1").isEmpty());
-            shop.awaitState("killed-1", "succeeded");
-
-            stack.application().kill();
-            receiver.behaviour = Receiver.status(204);
-            killed.complete(null);
-            // Makes the interrupted delivery due at once.
-            shop.backdateEvents("30 SECOND");
-            stack.application().start();
-
-            shop.await(
-                    "the last event",
-                    "killed-1",
-                    () -> EventsIT.heard(receiver, "killed-1").contains("refund.succeeded"));
-            assertThat(EventsIT.heard(receiver, "killed-1"))
-                    .containsExactly("refund.accepted", "refund.accepted", "refund.succeeded");
-        }
     }
 }

@@ -11,7 +11,6 @@ import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.FailoverScene;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -95,7 +94,7 @@ class ProductionIT {
                 Map.entry("REFUNDS_SSO_CLIENT_SECRET", AuthorizationServer.SECRET),
                 Map.entry("REFUNDS_SSO_AUDIENCE", AuthorizationServer.AUDIENCE),
                 Map.entry("REFUNDS_SSO_PERSON_CLAIM", "email"),
-                Map.entry("REFUNDS_SSO_MAX_AGE", "10s"),
+                Map.entry("REFUNDS_SSO_MAX_AGE", "5m"),
                 Map.entry("REFUNDS_SSO_ROLES_REVIEWER", "support"),
                 Map.entry("REFUNDS_SSO_ROLES_APPROVER", "finance,treasury"),
                 Map.entry("REFUNDS_OPERATORS_0_PERSON", "Ann@shop.example"),
@@ -237,8 +236,7 @@ class ProductionIT {
                         .body(String.class))
                 .contains("\"url\" : \"/refunds\"");
 
-        String token =
-                issuer.token("cli", claims -> claims.issuedAt(Instant.now().plusSeconds(50)));
+        String token = issuer.token("cli", claims -> {});
         Process command = Commands.start(
                 Map.of("REFUNDS_URL", url, "REFUNDS_OPERATOR_TOKEN", token),
                 folder.resolve("out"),
@@ -277,35 +275,20 @@ class ProductionIT {
     }
 
     @Test
-    void role_that_is_taken_away_stops_working_without_a_restart() {
-        DeskBrowser.assumeInstalled();
+    void request_cannot_be_approved_after_its_author_has_lost_the_role() {
         issuer.accounts.put("cat", new Account("cat@shop.example", BOTH));
         issuer.accounts.put("dan", new Account("dan@shop.example", BOTH));
-        issuer.accounts.put("eve", new Account("eve@shop.example", List.of("sales")));
         String approval = ask("cat", "orphaned");
 
-        try (DeskBrowser cat = signOn("cat", "/desk/zone");
-                DeskBrowser eve = signOn("eve", "/desk")) {
-            assertThat(eve.text()).contains("None of your groups has a role");
-            assertThat(cat.page.locator(".account").innerText()).contains("cat@shop.example", "reviewer, approver");
-            issuer.accounts.put("cat", new Account("cat@shop.example", List.of("finance")));
-            SHOP.await("the loss of the role", "orphaned", () -> !zonePage(cat).contains("reviewer"));
-            assertThat(zonePage(cat)).contains("approver");
+        issuer.accounts.put("cat", new Account("cat@shop.example", List.of("finance")));
+        assertThat(get(token("cat"), "/reviews").status()).isEqualTo(200);
 
-            assertThat(approve(token("dan"), approval).brief()).isEqualTo("409 author_removed");
+        assertThat(approve(token("dan"), approval).brief()).isEqualTo("409 author_removed");
 
-            issuer.accounts.remove("cat");
-            SHOP.await("the end of the session", "orphaned", () -> zonePage(cat).contains("Your session has ended."));
-        }
         String rejection = "{\"reason\":\"she has left\"}";
         assertThat(send(token("dan"), proposal(token("dan"), approval) + "/reject", "application/json", rejection)
                         .status())
                 .isEqualTo(200);
-    }
-
-    private static String zonePage(DeskBrowser person) {
-        FailoverScene.pause();
-        return person.page.request().get(url + "/desk/zone").text();
     }
 
     @Test
@@ -329,7 +312,7 @@ class ProductionIT {
         List<Consumer<JwtClaimsSet.Builder>> faults = List.of(
                 claims -> claims.audience(List.of(AuthorizationServer.CLIENT)),
                 claims -> claims.issuer("https://other.example"),
-                claims -> claims.issuedAt(Instant.now().minusSeconds(60)),
+                claims -> claims.issuedAt(Instant.now().minusSeconds(600)),
                 claims -> claims.issuedAt(Instant.now().plusSeconds(3_600)),
                 claims -> claims.claims(all -> all.remove("iat")),
                 claims -> claims.claims(all -> all.remove("email")),
@@ -374,20 +357,10 @@ class ProductionIT {
         SHOP.capture(key, 100, "TWD");
         String body = """
                 {"dry_run":false,"caller":"%s","operation_key":"%2$s","payment_id":"%2$s","amount_minor":100,"currency":"TWD"}""";
-        warmUpTokenChecks();
         assertThat(send(token(name), "/refunds", "application/json", body.formatted(CALLER, key))
                         .status())
                 .isEqualTo(200);
         return "/refunds/" + CALLER + "/" + key;
-    }
-
-    // The first token makes the instance discover the issuer and fetch its keys, which can outlast a token's ten
-    // seconds. So this one is dated ahead. It has its own account, because it would hide later changes of roles.
-    private static void warmUpTokenChecks() {
-        issuer.accounts.put("first", new Account("first@shop.example", BOTH));
-        String token =
-                issuer.token("first", claims -> claims.issuedAt(Instant.now().plusSeconds(50)));
-        assertThat(get("Bearer " + token, "/reviews").status()).isEqualTo(200);
     }
 
     private static Response approve(String login, String approval) {

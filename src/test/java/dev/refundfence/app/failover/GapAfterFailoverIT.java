@@ -14,6 +14,7 @@ import dev.refundfence.app.support.PaymentRows;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.engine.failover.FailoverMonitor;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -35,6 +37,9 @@ class GapAfterFailoverIT {
 
     @AutoClose
     static final CommandFixture COMMANDS = new CommandFixture(SharedStack.HOME, SharedStack.STACK.addresses());
+
+    @Autowired
+    private FailoverMonitor monitor;
 
     @AfterEach
     void forgetTheFailover() {
@@ -232,20 +237,15 @@ class GapAfterFailoverIT {
         return Commands.refunds("verify").replaceAll("open cases: .*\\R", "").replaceAll("\\R", "; ");
     }
 
-    private static void failOver(Runnable restore, Purchase... purchases) {
+    private void failOver(Runnable restore, Purchase... purchases) {
         restore.run();
         OPERATORS
                 .owner()
                 .sql("UPDATE database_identity SET server = 'restored'")
                 .update();
-        // The application pauses sends when it notices, and refuses a resume from an operator who has not seen that.
-        PaymentRows.await(
-                () -> "the automatic pause",
-                () -> OPERATORS
-                        .get("/providers/paypal")
-                        .body()
-                        .required("sends_paused")
-                        .asBoolean());
+        // This is what the application's next periodic check would do.
+        monitor.check();
+        monitor.pauseSendsIfDatabaseAwaitsOperator("paypal");
         // An adoption is for all providers. Through Adyen it would also lift an operator's pause there.
         control("paypal", "\"sends_paused\":false,\"new_database\":true,\"transfers_checked\":true");
         Stream.of(purchases).forEach(purchase -> purchase.rows().age(TWO_HOURS));

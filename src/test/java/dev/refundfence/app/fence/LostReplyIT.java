@@ -87,6 +87,12 @@ class LostReplyIT {
             shop.refunds().request(refundRequest("overtaken-1", "pay-overtaken", 1500));
             lookUp.awaitReached();
             assertThat(shop.evidence("overtaken-1")).isEmpty();
+
+            // The dispatcher leaves the webhook to the refund's worker until that worker's lease ends.
+            shop.updates
+                    .sql("UPDATE refund_jobs SET lease_until = UTC_TIMESTAMP(6) WHERE caller = ? AND operation_key = ?")
+                    .params(CALLER, "overtaken-1")
+                    .update();
             shop.ledger().clearFaults();
             shop.await(
                     "the webhook's confirmation",

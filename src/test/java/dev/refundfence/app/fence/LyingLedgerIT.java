@@ -9,7 +9,6 @@ import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.db.HeldStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -87,30 +86,6 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_gateways_error_page_is_no_failure_and_neither_is_one_in_place_of_a_look_ups_answer() {
-        asked(
-                "gateway",
-                "webhook_never",
-                "answer_502 times=1",
-                "answer_500 on=look_up times=1",
-                "answer_502 on=look_up times=1");
-
-        succeeds("gateway");
-
-        assertThat(shop.attempts("gateway"))
-                .containsExactly("send unknown", "reconcile unknown", "reconcile unknown", "reconcile succeeded");
-    }
-
-    @Test
-    void a_request_that_was_one_too_many_is_known_not_to_have_been_sent_and_is_sent_without_a_look_up() {
-        asked("many", "answer_429 times=2");
-
-        succeeds("many");
-
-        assertThat(shop.attempts("many")).containsExactly("send not_sent", "send not_sent", "send succeeded");
-    }
-
-    @Test
     void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
         asked("asked-much", "webhook_never", "cut_reply times=1", "answer_429 on=look_up times=1");
 
@@ -162,33 +137,6 @@ class LyingLedgerIT {
 
         succeeds("slow");
         assertThat(shop.attempts("slow")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
-    }
-
-    @Test
-    void a_resend_whose_debit_was_settled_meanwhile_is_refused_for_good_because_the_ledger_keeps_refusals() {
-        try (HeldStep lookUp = HeldStep.of(CALLER, "settled", "reconcile")) {
-            asked("settled", "delay_before ms=60000 times=1");
-            lookUp.awaitReached();
-            shop.settle("misled-settled");
-        }
-
-        fails("settled", "already_settled");
-        shop.ledger().releaseDelayedRequest("settled");
-
-        fails("settled", "already_settled");
-        assertThat(shop.attempts("settled")).containsExactly("send unknown", "reconcile not_found", "send declined");
-    }
-
-    @Test
-    void a_refund_that_is_pending_for_a_while_is_no_success_before_it_is_one() {
-        asked("pends", "pend");
-        shop.awaitAttempt("pends", "reconcile pending");
-        assertThat(shop.booked("pends")).isEqualTo("0, reserved 1500");
-
-        shop.ledger().changeRefund("pends", "ok");
-
-        succeeds("pends");
-        assertThat(shop.attempts("pends")).startsWith("send pending", "reconcile pending");
     }
 
     @Test

@@ -3,10 +3,10 @@ package dev.refundfence.app.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.refundfence.app.cli.Main;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.TestSql;
 import dev.refundfence.fake.FakeProvider.Fault;
@@ -29,8 +29,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import tools.jackson.databind.JsonNode;
@@ -57,12 +58,9 @@ class ReplaceStripeCallIT {
     @TempDir
     private static Path folder;
 
-    @AutoClose
     private static FakeStripe stripe;
-
-    @AutoClose
     private static Stack stack;
-
+    private static ConfigurableApplicationContext application;
     private static JdbcClient sql;
 
     private final Map<String, String> storyByPayment = new LinkedHashMap<>();
@@ -72,16 +70,23 @@ class ReplaceStripeCallIT {
     @BeforeAll
     static void start() throws IOException {
         stripe = new FakeStripe();
-        stack = Stack.start(
+        stack = Stack.startWithoutApplication(
                 Progress.printingTo(System.out),
                 StripeAccount.at(stripe, StackPlan.temporary(folder))
                         .withoutLedger()
-                        .withJavaArguments(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()))
                         .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "20s"),
                 DatabaseStartup::migrate);
+        application = InJvmApplication.start(stack.applicationVariables());
         stripe.sendWebhooksTo(URI.create(stack.applicationUrl() + "/webhooks/stripe"));
         SchemaAccess schema = stack.applicationSchema();
         sql = TestSql.client(new DriverManagerDataSource(schema.url(), schema.user(), schema.password()));
+    }
+
+    @AfterAll
+    static void stop() {
+        application.close();
+        stack.close();
+        stripe.close();
     }
 
     @BeforeEach

@@ -5,18 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.services.Instance;
+import dev.refundfence.services.Ports;
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,10 +26,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -41,13 +45,25 @@ class BulkheadIT {
     @AutoClose
     private static final Shop SHOP = Shop.at(STACK, "disputes");
 
-    // The requests must outwait the test, however slow the machine is.
-    @AutoClose("stop")
-    private static final Instance PATIENT = STACK.addApplication(Map.of("REFUNDS_DB_REQUEST_TIMEOUT", "20s"));
+    private static final int PORT = Ports.reserveFree();
+    private static final String URL = "http://127.0.0.1:" + PORT;
+
+    private static ConfigurableApplicationContext instance;
 
     @BeforeAll
     static void start() {
-        PATIENT.start();
+        Map<String, String> variables = new HashMap<>(STACK.applicationVariables());
+        variables.put("SERVER_PORT", "" + PORT);
+        variables.put("MANAGEMENT_SERVER_PORT", "" + Ports.reserveFree());
+        // The requests must outwait the test, however slow the machine is.
+        variables.put("REFUNDS_DB_REQUEST_TIMEOUT", "20s");
+
+        instance = InJvmApplication.start(variables);
+    }
+
+    @AfterAll
+    static void stop() {
+        instance.close();
     }
 
     @Test
@@ -82,7 +98,7 @@ class BulkheadIT {
         List<Integer> statuses = flood(
                 lockOf("disputes", "hooked"),
                 10,
-                n -> StripeAccount.sendWebhook(PATIENT.url(), event.formatted(n)),
+                n -> StripeAccount.sendWebhook(URL, event.formatted(n)),
                 () -> assertThat(client("victim").pay("beside-webhooks", 100).status())
                         .isEqualTo(201));
 
@@ -91,21 +107,20 @@ class BulkheadIT {
 
     @Test
     void a_viewer_with_many_statements_at_api_and_desk_leaves_connections_to_the_others() throws SQLException {
-        String url = PATIENT.url();
         String password = RawRequest.password(SharedStack.VIEWER);
-        String session = RawRequest.session(url, SharedStack.VIEWER);
-        String colleague = RawRequest.session(url, STACK.operators().first());
+        String session = RawRequest.session(URL, SharedStack.VIEWER);
+        String colleague = RawRequest.session(URL, STACK.operators().first());
 
         List<String> responses = flood(
                 new Lock("LOCK TABLES settlement_files WRITE", "%where `settlement_files`.`id` =%"),
                 5,
                 n -> n % 2 == 0
-                        ? RawRequest.call(url, "GET /operator/v1/settlements/999999/statement", password)
-                        : RawRequest.call(url, "GET /desk/reconciliation/statement.txt?id=999999", session),
+                        ? RawRequest.call(URL, "GET /operator/v1/settlements/999999/statement", password)
+                        : RawRequest.call(URL, "GET /desk/reconciliation/statement.txt?id=999999", session),
                 () -> {
                     assertThat(client("victim").get("/v1/refunds").status()).isEqualTo(200);
                     // An export, because a page's menu counts the inbox, which reads the locked table.
-                    assertThat(RawRequest.call(url, "GET /desk/find.csv?caller=victim", colleague))
+                    assertThat(RawRequest.call(URL, "GET /desk/find.csv?caller=victim", colleague))
                             .startsWith("HTTP/1.1 200");
                 });
 
@@ -157,6 +172,6 @@ class BulkheadIT {
     }
 
     private static IntakeClient client(String caller) {
-        return new IntakeClient(PATIENT.url(), caller, SharedStack.SECRET + caller);
+        return new IntakeClient(URL, caller, SharedStack.SECRET + caller);
     }
 }

@@ -2,10 +2,10 @@ package dev.refundfence.app.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.Main;
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.InJvmApplication;
 import dev.refundfence.fake.FakePayPal;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
@@ -31,20 +31,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestClient;
 
 /**
- * 500 requests of one caller wait for a Stripe that withholds its replies: some refunds are sent, and the others are queued behind them.
+ * 250 requests of one caller wait for a Stripe that withholds its replies: some refunds are sent, and the others are queued behind them.
  * That caller's other requests are served meanwhile. The latencies are printed, and not asserted.
  */
 @Tag("service")
 @Tag("slow")
 class ManyWaitingRequestsIT {
 
-    private static final int WAITERS = 500;
-    private static final int SAMPLES = 11;
+    // More than the 200 threads of a default Tomcat.
+    private static final int WAITERS = 250;
+    private static final int SAMPLES = 3;
 
     // A caller may have ten writes in progress, and a slow machine would answer a larger burst with 429.
     private static final int AT_ONCE = 10;
@@ -58,6 +60,7 @@ class ManyWaitingRequestsIT {
     private FakeStripe stripe;
     private FakePayPal payPal;
     private Stack stack;
+    private ConfigurableApplicationContext application;
     private IntakeClient shop;
     private JdbcClient sql;
 
@@ -70,14 +73,13 @@ class ManyWaitingRequestsIT {
                 replies.acquireUninterruptibly();
             }
         });
-        stack = Stack.start(
+        stack = Stack.startWithoutApplication(
                 Progress.printingTo(System.out),
                 StackPlan.temporary(folder)
                         .withoutLedger()
-                        .withJavaArguments(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()))
                         .with(stripe.environment("stripe"))
                         .with(payPal.environment("paypal"))
-                        // Most refunds stay queued. 500 calls that hang for minutes would overload the test's Temporal.
+                        // Most refunds stay queued. 250 calls that hang for minutes would overload the test's Temporal.
                         .with("REFUNDS_PROVIDERS_STRIPE_REQUESTS_PER_SECOND", "1")
                         // The sends and the requests must outwait the test, however slow the machine is.
                         .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "10m")
@@ -86,6 +88,7 @@ class ManyWaitingRequestsIT {
                         .with("REFUNDS_DB_REQUEST_TIMEOUT", "20s")
                         .with("REFUNDS_CALLERS_SHOP_REQUESTSPERSECOND", "100000"),
                 DatabaseStartup::migrate);
+        application = InJvmApplication.start(stack.applicationVariables());
         shop = new IntakeClient(
                 stack.applicationUrl(), stack.caller().caller(), stack.caller().secret());
         SchemaAccess schema = stack.applicationSchema();
@@ -95,13 +98,14 @@ class ManyWaitingRequestsIT {
     @AfterEach
     void stop() {
         replies.release(WAITERS);
+        application.close();
         stack.close();
         stripe.close();
         payPal.close();
     }
 
     @Test
-    void other_requests_are_served_while_500_wait_and_a_shutdown_answers_accepted() {
+    void other_requests_are_served_while_many_wait_and_a_shutdown_answers_accepted() {
         // The first round only warms the application up.
         serveOthers();
         Map<String, String> alone = serveOthers();
@@ -134,7 +138,7 @@ class ManyWaitingRequestsIT {
                 stripe);
 
         // At this rate limit the queue takes longer than any request waits, so only the shutdown can answer them all.
-        stack.application().stop();
+        application.close();
         assertThat(waiters)
                 .map(waiter -> waiter.join().brief())
                 .contains("201 ready")

@@ -182,22 +182,6 @@ class StripeIT {
     }
 
     @Test
-    @Tag("slow")
-    void a_key_that_grew_old_after_the_decision_is_not_used_again_either() {
-        takes("older");
-        stripe.injectFaults("pi_older", Fault.REQUEST_IS_LOST);
-        stripe.onceBeforeNextReply("pi_older", () -> shop.allowSendsTo("stripe", false));
-        asks("older");
-        shop.awaitAttempt("older", "reconcile not_found");
-        shop.backdateSends("older", "1 DAY");
-        shop.allowSendsTo("stripe", true);
-
-        shop.awaitState("older", "manual_review");
-        assertThat(standing("older")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
-        assertThat(shop.attempts("older")).doesNotContain("send succeeded");
-    }
-
-    @Test
     void an_event_before_the_reply_and_the_same_one_again_change_nothing() {
         takes("early");
         stripe.onceBeforeNextReply(

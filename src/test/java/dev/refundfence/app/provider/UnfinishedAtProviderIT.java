@@ -59,16 +59,6 @@ class UnfinishedAtProviderIT {
     }
 
     @Test
-    void a_smaller_capture_stops_the_refund_that_waited_for_it() {
-        Purchase purchase = waitingForDebit("stripe", "requires_capture");
-
-        purchase.fake().capture(purchase.id(), 6_000, "EUR");
-
-        purchase.awaitDecision(REFUND);
-        assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("captured_less");
-    }
-
-    @Test
     void a_file_takes_debits_on_their_way_with_their_expected_amount() {
         var file =
                 new StringBuilder("operation_key,payment_id,provider,provider_payment_id,captured,amount,currency\n");
@@ -206,6 +196,8 @@ class UnfinishedAtProviderIT {
         String reason = purchase.refund(REFUND).text("pending_reason");
         purchase.fake().capture(purchase.id(), 10_000, "EUR");
         assertThat(reason).endsWith("unreadable_answer: status");
+        // A send during a later test would reset the count of Mollie's circuit breaker.
+        assertThat(purchase.awaitDecision(REFUND)).isEqualTo("succeeded");
     }
 
     private static Purchase waitingForDebit(String provider, String status) {

@@ -20,11 +20,8 @@ import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
-import org.springframework.web.context.support.StandardServletEnvironment;
 
 /**
  * Runs a test class against the whole application inside this JVM, with the database, Temporal and providers of {@link SharedStack}.
@@ -45,15 +42,12 @@ public @interface EndToEndTest {
     final class Loader extends SpringBootContextLoader {
         @Override
         protected ConfigurableEnvironment getEnvironment() {
-            String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
-            Map<String, Object> variables = new HashMap<>(SharedStack.STACK.applicationVariables());
+            Map<String, String> variables = new HashMap<>(SharedStack.STACK.applicationVariables());
             variables.put("LOGGING_FILE_NAME", "" + SharedStack.FOLDER.resolve("application.log"));
             variables.put("LOGGING_CONFIG", "classpath:logback-one-file.xml");
             // At the JVM's end the application would wait for its servers, which stop at the same time.
             variables.put("SPRING_MAIN_REGISTER_SHUTDOWN_HOOK", "false");
-            ConfigurableEnvironment environment = new StandardServletEnvironment();
-            environment.getPropertySources().replace(name, new SystemEnvironmentPropertySource(name, variables));
-            return environment;
+            return InJvmApplication.environment(variables);
         }
     }
 

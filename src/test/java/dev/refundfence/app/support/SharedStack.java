@@ -89,7 +89,6 @@ public final class SharedStack {
                         .with(
                                 "SPRING_APPLICATION_JSON",
                                 callers(
-                                        "told-shop",
                                         "it-shop",
                                         "it-misled",
                                         "web-shop",

@@ -57,7 +57,8 @@ public final class Shop implements AutoCloseable {
         // The pool has auto-commit off, so updates need their own connection.
         updates = TestSql.client(new DriverManagerDataSource(access.url(), access.user(), access.password()));
         ledger = RestClient.builder()
-                .baseUrl(stack.ledger().url())
+                // A stack need not have a ledger.
+                .baseUrl(stack.addresses().getOrDefault("ledger", ""))
                 .requestInterceptor(
                         new SigningInterceptor(new Signer("refunds", SigningSecret.of(stack.ledgerSecret()))))
                 .build();
@@ -213,15 +214,6 @@ public final class Shop implements AutoCloseable {
         backdateFirstSend(operationKey, ago);
     }
 
-    /** Moves the retry times of all undelivered events into the past; {@code time} is an SQL interval. */
-    public void backdateEvents(String time) {
-        // By id: an UPDATE through the index of due times can deadlock with the relay.
-        String update = "UPDATE outbox_events SET next_try_at = next_try_at - INTERVAL %1$s,"
-                + " first_tried_at = first_tried_at - INTERVAL %1$s WHERE id = ? AND next_try_at IS NOT NULL";
-        var ids = updates.sql("SELECT id FROM outbox_events").query(Long.class).list();
-        ids.forEach(id -> updates.sql(update.formatted(time)).param(id).update());
-    }
-
     /** The refund's booked amount and its payment's reserved amount, in minor units: {@code 1500, reserved 0}. */
     public String booked(String operationKey) {
         return ours.sql("SELECT CONCAT(COALESCE((SELECT SUM(r.amount_minor) FROM outflows r WHERE r.job_id = j.id"
@@ -245,17 +237,6 @@ public final class Shop implements AutoCloseable {
                 .params(caller, operationKey)
                 .query(String.class)
                 .list();
-    }
-
-    /** The time from the first to the last claim of the refunds with this key prefix. */
-    public Duration timeOfClaims(String keyPrefix) {
-        return Duration.ofMillis(
-                ours.sql("SELECT TIMESTAMPDIFF(MICROSECOND, MIN(a.claimed_at), MAX(a.claimed_at)) DIV 1000"
-                                + " FROM refund_attempts a JOIN refund_jobs j ON j.id = a.job_id"
-                                + " WHERE j.caller = ? AND j.operation_key LIKE ?")
-                        .params(caller, keyPrefix + "%")
-                        .query(Long.class)
-                        .single());
     }
 
     public long storedRefunds(String keyPrefix) {

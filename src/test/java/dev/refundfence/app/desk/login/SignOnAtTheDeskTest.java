@@ -241,6 +241,14 @@ class SignOnAtTheDeskTest {
     }
 
     @Test
+    void a_rejected_refresh_ends_the_session() {
+        logIn();
+        issuer.answers.put("/token", new Answer(400, "{\"error\":\"invalid_grant\"}"));
+
+        assertThat(await(page -> page.status() != 200).location()).contains("why=ended");
+    }
+
+    @Test
     void an_issuer_that_is_down_ends_no_session_and_only_two_sessions_wait_for_it() {
         logIn();
         issuer.answers.put("/token", new Answer(502, ""));
