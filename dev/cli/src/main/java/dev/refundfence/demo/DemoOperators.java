@@ -22,11 +22,9 @@ import org.springframework.web.client.RestClient;
 final class DemoOperators {
 
     private final RestClient proposer;
-    private final RestClient approver;
 
     DemoOperators(Stack stack) {
         proposer = clientFor(stack, stack.operators().second());
-        approver = clientFor(stack, stack.operators().first());
     }
 
     /** Returns a client of the operator API that authenticates as {@code operator}. */
