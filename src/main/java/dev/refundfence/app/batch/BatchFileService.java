@@ -13,6 +13,7 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.WaitingFiles;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.http.RequestProblem;
 import dev.refundfence.refund.RefundState;
 import java.io.IOException;
 import java.io.InputStream;
@@ -155,7 +156,7 @@ public final class BatchFileService {
     private <T> T withTable(String caller, @Nullable String operator, TableWork<T> work) throws IOException {
         // Without this check an operator could name a made-up caller, for which no daily refund limit is configured.
         if (!callers.contains(caller)) {
-            throw new ProblemException(BatchProblem.CALLER_UNKNOWN, "caller must be one of refunds.callers");
+            throw new ProblemException(RequestProblem.PARAMETER_INVALID, "caller must be one of refunds.callers");
         }
         var uploader = operator == null ? Bulkhead.Principal.caller(caller) : Bulkhead.Principal.operator(operator);
         Bulkhead.Permit permit = bulkhead.acquire(uploader, Bulkhead.Work.UPLOAD);

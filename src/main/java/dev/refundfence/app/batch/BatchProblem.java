@@ -26,8 +26,6 @@ public enum BatchProblem implements ProblemCode {
     FILE_CUT_OFF(422, "File cut off"),
     /** The file has more than 1,000,000 lines. Split it. */
     TOO_MANY_LINES(422, "Too many lines"),
-    /** An upload at the desk names a caller that is not configured. Choose another caller. */
-    CALLER_UNKNOWN(422, "Caller unknown"),
     /** You may not give this command to this batch, for example because only an operator can end its pause. See {@code detail}. */
     NOT_ALLOWED(403, "Not allowed"),
     /** The batch needs an approval, so its caller cannot start it. Ask an operator with the role {@code approver} to approve it at the desk. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
+import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
@@ -55,6 +56,20 @@ class PackagedJarIT {
             shop.awaitState("lost", "manual_review");
 
             assertThat(shop.stateAndReason("lost")).isEqualTo("manual_review outcome_unknown");
+
+            var operators = new OperatorProbe(stack);
+            assertThat(operators.propose(StackCaller.NAME, "lost", "send_again", "").brief())
+                    .isEqualTo("409 key_too_old");
+            String refundId = PAPER.refundsOf("lost").getFirst().path("id").asString();
+            operators.approve(
+                    operators.propose(
+                            StackCaller.NAME,
+                            "lost",
+                            "confirm_succeeded",
+                            ",\"provider_refund_id\":\"" + refundId + "\""),
+                    "book 15.00 EUR");
+            shop.awaitState("lost", "succeeded");
+
             assertThat(PAPER.refundsOf("normal")).hasSize(1);
             assertThat(PAPER.refundsOf("lost")).hasSize(1);
         }

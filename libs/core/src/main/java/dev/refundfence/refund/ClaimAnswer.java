@@ -34,10 +34,7 @@ public record ClaimAnswer(
         BUSY,
         /** The next call is not due yet. */
         NOT_DUE,
-        /**
-         * Sends to the provider are paused, the provider has locked us out for a while, or this process lacks the refund's merchant
-         * account.
-         */
+        /** Sends to the provider are paused, or this process lacks the refund's merchant account. */
         PAUSED,
         /** A call is due, but waits for the provider's rate limit. The dispatcher wakes the workflow when the limit has room. */
         QUEUED,

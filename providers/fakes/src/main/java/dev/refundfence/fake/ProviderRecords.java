@@ -155,10 +155,6 @@ public abstract class ProviderRecords {
         clockOffset = clockOffset.plus(time);
     }
 
-    public synchronized void useClock(InstantSource other) {
-        clock = other;
-    }
-
     public synchronized List<Long> paidOrPendingAmounts(String payment) {
         return refundsOf(payment).stream()
                 .filter(this::isPaidOrPending)

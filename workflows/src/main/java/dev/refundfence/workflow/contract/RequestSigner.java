@@ -79,7 +79,7 @@ public final class RequestSigner {
 
     /** The signed answer to the request with that signature: a MAC, a colon, and the JSON of a page of outcomes. */
     public String signAnswer(String document, String signature) {
-        return sign("summary", signature, document) + ":" + document;
+        return sign("answer", signature, document) + ":" + document;
     }
 
     /** The JSON in the result of {@link #signAnswer}. The MAC is not verified. */

@@ -15,7 +15,7 @@ class WorkflowIdsTest {
 
         assertThat(WorkflowIds.forRefund(key)).isEqualTo("refund/shop/RMA-5");
         assertThat(WorkflowIds.keyOf("refund/shop/RMA-5")).contains(key);
-        assertThat(WorkflowIds.keyOf("refund/shop/RMA-5~7")).isEmpty();
+        assertThat(WorkflowIds.keyOf("refund/shop/not a key")).isEmpty();
     }
 
     @Test
