@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Which language a user gets, and that the pages are whole in it. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class LanguageTest {
 
     private static final String CHOOSE = "/desk/login/language";

@@ -17,7 +17,6 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /** A download that fails never looks complete, under the exception handlers of the desk and under those of the APIs. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class TruncatedDownloadTest {
     private static final String PATH = "/desk/breaking.csv";
 

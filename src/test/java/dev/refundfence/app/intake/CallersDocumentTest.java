@@ -23,7 +23,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** The document at /v3/api-docs says what the intake does. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class CallersDocumentTest {
 
     private static IntakeFixture fixture;

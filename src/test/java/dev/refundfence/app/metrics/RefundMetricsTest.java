@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
 /** Each metric changes when its event happens, on a real database. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class RefundMetricsTest {
 
     private static final Reply HEARD = new Reply("ok", null, "{}");

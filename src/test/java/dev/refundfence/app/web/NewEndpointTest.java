@@ -34,7 +34,6 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 /** An endpoint that is written with Spring's ordinary annotations, and nothing else, is closed, strict and clear in its refusals. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class NewEndpointTest {
 
     private static final String PATH = "/operator/v1/new";

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 /** A batch pauses itself when most of its refunds fail for one cause, wherever in the file and however late the answers come. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class BatchFailuresTest {
     private static final IntFunction<ProviderOutcome> PAID = line -> new ProviderOutcome.Succeeded("pr-" + line);
     private static final IntFunction<ProviderOutcome> RECEIVED =

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A batch's result says what was paid, also at providers that answer late or queue refunds. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class BatchProviderKindsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

@@ -45,7 +45,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What happens to refunds after an adoption. The lease is 10 minutes, a request is in flight for an hour, and a key lives for a day. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class LostCommitsTest {
     private static final Consumer<BeginAnswer> LOOK_UP_FIRST = AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST);
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who may approve a refund, and that an approval covers the other money of its payment. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class ApprovalDecisionsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** When other money beside a refund of 15.00 EUR is a case. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class CasesTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

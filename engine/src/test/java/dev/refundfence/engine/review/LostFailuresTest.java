@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A failover may have lost that a refund failed, and its provider may pay it after all. A later refund may be its replacement. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class LostFailuresTest {
 
     /** The payment can be read, so a webhook gap does not stop all sends. No look-up comes before the gap's check. */

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No provider knows of a bank transfer, so Temporal counts their records. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class LostTransfersTest {
 
     private static final AuditInfo ANN = new AuditInfo("ann", "the replica was behind");

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class MovedMoneyTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

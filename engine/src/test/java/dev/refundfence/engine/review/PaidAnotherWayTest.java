@@ -33,7 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 public class PaidAnotherWayTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

@@ -56,7 +56,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Who may propose, approve and reject, and that each decides on what they saw. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class ProposalsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();

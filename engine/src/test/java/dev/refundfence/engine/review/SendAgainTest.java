@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
 /** An operator's send_again after declines, at a provider that evaluates a declined request again. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class SendAgainTest {
     private static final ProviderContract CONTRACT = StripeContract.DEFAULT.with(StoreFixture.CONTRACT.capabilities());
 

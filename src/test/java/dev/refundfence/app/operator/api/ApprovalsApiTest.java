@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Ann and Bob have both roles, Rita is a reviewer and Vera a viewer. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class ApprovalsApiTest {
     private static final String EFFECT = "{\"effect\":\"send 6.00 TWD\"}";
 

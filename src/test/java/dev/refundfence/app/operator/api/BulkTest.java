@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** The rules for one decision about many reviews, at the service that the desk's form calls for each ticked refund. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class BulkTest {
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();

@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
 /** The operator API's OpenAPI document says what that API does, and only operators get it. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class OperatorDocumentTest {
 
     private static final String PATH = "/operator/v1/api-docs";

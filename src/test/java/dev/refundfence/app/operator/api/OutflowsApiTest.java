@@ -11,7 +11,6 @@ import tools.jackson.databind.JsonNode;
 /** Outflows, suspects and cases, and the decisions about them, over HTTP. */
 @Tag("service")
 @Tag("slow")
-@Tag("mariadb")
 class OutflowsApiTest {
 
     private final ReviewApiFixture fixture = ReviewApiFixture.shared();
