@@ -33,7 +33,7 @@
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
-    <!-- The simulator plays against the real adapters and their contracts. -->
+    <!-- Some tests use the real adapters and their contracts. -->
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-providers</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-provider-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-fakes</artifactId><scope>test</scope></dependency>
@@ -207,7 +207,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The store's fixture, for the tests of the activities and the application. -->
+        <!-- The store's fixture, for the simulator and the tests of the activities and the application. -->
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
@@ -218,7 +218,10 @@
                 <include>dev/refundfence/engine/*.class</include>
                 <include>dev/refundfence/engine/calls/Worker.class</include>
                 <include>dev/refundfence/engine/calls/ScriptedGateway*.class</include>
+                <include>dev/refundfence/engine/calls/WithoutTemporal*.class</include>
+                <include>dev/refundfence/engine/contracts/*.class</include>
                 <include>dev/refundfence/engine/fence/ForcedDecisions.class</include>
+                <include>dev/refundfence/engine/review/ProposalDetails.class</include>
                 <include>dev/refundfence/engine/review/ReviewFixture.class</include>
               </includes>
               <excludes><exclude>**/*Test.class</exclude></excludes>

@@ -58,7 +58,9 @@ class PackagedJarIT {
             assertThat(shop.stateAndReason("lost")).isEqualTo("manual_review outcome_unknown");
 
             var operators = new OperatorProbe(stack);
-            assertThat(operators.propose(StackCaller.NAME, "lost", "send_again", "").brief())
+            assertThat(operators
+                            .propose(StackCaller.NAME, "lost", "send_again", "")
+                            .brief())
                     .isEqualTo("409 key_too_old");
             String refundId = PAPER.refundsOf("lost").getFirst().path("id").asString();
             operators.approve(

@@ -1,0 +1,129 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.BatchReports;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Batches.Actor;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.types.BatchPauseReason;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.refund.ValidPaymentRequest;
+import java.util.List;
+import java.util.Map;
+
+/** The product's batches, as callers and operators reach them; see {@link Product}. */
+final class BatchDesk {
+
+    private final Product product;
+    private final Batches batches;
+    private final BatchReports reports;
+    private int uploads;
+
+    BatchDesk(Product product) {
+        this.product = product;
+        batches = new Batches(product.transactions, Desk.STAFF);
+        reports = new BatchReports(product.transactions, Product.LIMITS);
+    }
+
+    /** {@code cents} is null for all that is left. */
+    BatchLine line(String key, int payment, Long cents, boolean carriesPayment) {
+        String id = Product.paymentId(payment);
+        var carried = new ValidPaymentRequest(
+                Product.SHOP,
+                id,
+                new ValidPaymentRequest.ProviderRef(
+                        Product.PROVIDER,
+                        null,
+                        product.api.paymentIds(payment).getFirst(),
+                        product.story.seller(payment)),
+                new Money(product.truth.stated[payment], Product.CURRENCY));
+        return new BatchLine.Parsed(
+                2,
+                List.of(key),
+                new BatchLine.Request(
+                        new OperationKey(key),
+                        id,
+                        cents,
+                        Product.CURRENCY,
+                        carriesPayment ? carried : null,
+                        null,
+                        Map.of()));
+    }
+
+    /** Returns the batch's id. */
+    long upload(boolean byOperator, List<BatchLine> lines) {
+        product.tick();
+        var file = new BatchUploads.FileInfo(
+                Product.SHOP, byOperator ? Desk.FIRST : null, "refunds.csv", List.of("operation_key"), ",");
+        return new BatchUploads(product.transactions)
+                .upload(file, lines.iterator(), Sha256.hex("file " + ++uploads))
+                .batch()
+                .id();
+    }
+
+    /** Checks all that can be checked now. */
+    void check() {
+        product.tick();
+        boolean hasMoved = true;
+        while (hasMoved) {
+            hasMoved = product.batchRunner.checkUploadedBatches();
+        }
+    }
+
+    /** One step of the runner. Returns whether it has done anything. */
+    boolean step() {
+        product.tick();
+        return product.batchRunner.advanceStartedBatches();
+    }
+
+    Batch find(long id) {
+        Batch batch = batches.find(id).orElseThrow();
+        if (product.story.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
+            throw new IllegalStateException("one seller's balance has paused a batch");
+        }
+        return batch;
+    }
+
+    List<LineResult> lines(long id) {
+        return reports.lines(id, null, 0, 100);
+    }
+
+    /** An operator approves the batch if it needs that, and otherwise the shop starts it. */
+    boolean start(Batch batch, boolean payRepeats) {
+        product.tick();
+        Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
+        return batches.start(batch.id(), actor, batch.digest(), payRepeats) instanceof Batches.Answer.Done;
+    }
+
+    /** An operator ends any pause that does not end by itself at midnight. */
+    void resume(long id) {
+        Batch batch = find(id);
+        if (batch.state() == BatchState.PAUSED && batch.pause() != BatchPauseReason.DAILY_LIMIT) {
+            product.tick();
+            batches.resume(id, Actor.operator(Desk.SECOND));
+        }
+    }
+
+    boolean cancel(long id) {
+        product.tick();
+        return batches.cancel(id, Actor.operator(Desk.FIRST), "wrong file") instanceof Batches.Answer.Done;
+    }
+
+    /** Returns the id of the new batch; null if that is refused. */
+    Long checkAgain(long id, boolean byOperator) {
+        product.tick();
+        Actor actor = byOperator ? Actor.operator(Desk.FIRST) : Actor.caller(Product.SHOP);
+        return batches.checkAgain(id, actor) instanceof Batches.Answer.Done done
+                ? done.batch().id()
+                : null;
+    }
+
+    boolean isInInbox(long id) {
+        return batches.listWithUnhandledLines(100).stream().anyMatch(batch -> batch.id() == id);
+    }
+}

@@ -1,0 +1,526 @@
+package dev.refundfence.simulator;
+
+import static dev.refundfence.simulator.Truth.euros;
+
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Doubt;
+import dev.refundfence.simulator.Truth.Heard;
+import dev.refundfence.simulator.Truth.Request;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
+ * refuses it, and every judge then applies to it. Until then, the shop may ask for the same debt singly. This class judges only what is
+ * special to lines: the invariants M13, M14 and P8 (docs/how-to/test.md).
+ */
+final class BatchFiles {
+
+    private static final int MOST_FILES = 3;
+
+    private static final class FileLine {
+        final String key;
+        final int debt;
+
+        /** Null for all that is left. */
+        final Long cents;
+
+        /** What the preview has said; null until then. */
+        LineResult shown;
+
+        /** What had happened to the payment's money at the check. */
+        String moneyAtCheck;
+
+        /** Null until the started batch has accepted or refused the line. */
+        Request request;
+
+        /** Whether that had happened when the replica stopped. */
+        boolean isDecidedOnReplica;
+
+        FileLine(String key, int debt, Long cents) {
+            this.key = key;
+            this.debt = debt;
+            this.cents = cents;
+        }
+
+        int payment() {
+            return Truth.paymentOf(debt);
+        }
+
+        boolean isPayable() {
+            return shown != null && shown.verdict().isPayable();
+        }
+
+        boolean isAccepted() {
+            return request != null && request.acceptedAt > 0;
+        }
+
+        boolean isSetAside() {
+            return isPayable() && request != null && request.acceptedAt == 0;
+        }
+    }
+
+    private static final class File {
+        long id;
+        Asker asker;
+        Instant uploadedAt;
+        List<FileLine> lines;
+        boolean isChecked;
+        boolean isStarted;
+        boolean isApproved;
+        boolean isCancelled;
+        boolean isCheckedAgain;
+        boolean isStartedOnReplica;
+        boolean isCancelledOnReplica;
+
+        /** Whether a failover has lost that command, and nobody has given it again. */
+        boolean startIsLost;
+
+        boolean cancelIsLost;
+
+        /** The file whose unpaid lines this one checks again; null for an upload. */
+        File source;
+    }
+
+    private final Truth truth;
+    private final Provider provider;
+    private final Product product;
+    private final BatchDesk desk;
+    private final Registrar registrar;
+    private final Shop shop;
+    private final MoneyJudge money;
+    private final Violations violations;
+    private final Knowledge knowledge;
+    private final List<File> files = new ArrayList<>();
+    private boolean replicaIsBehind;
+
+    BatchFiles(
+            Truth truth,
+            Story story,
+            Provider provider,
+            Product product,
+            Registrar registrar,
+            Shop shop,
+            MoneyJudge money,
+            Violations violations) {
+        this.truth = truth;
+        this.provider = provider;
+        this.product = product;
+        this.registrar = registrar;
+        this.shop = shop;
+        this.money = money;
+        this.violations = violations;
+        desk = new BatchDesk(product);
+        knowledge = new Knowledge(truth, story);
+    }
+
+    /** A file with new keys, and one line for each amount of a move such as {@code 30+all}. */
+    boolean upload(Move move, Asker asker) {
+        List<FileLine> lines = new ArrayList<>();
+        for (String amount : move.how().split("\\+")) {
+            lines.add(new FileLine(
+                    "f" + (files.size() + 1) + "-" + (lines.size() + 1),
+                    truth.debt((move.which() + lines.size()) % Truth.SHOP_DEBTS),
+                    amount.equals("all") ? null : Long.valueOf(Long.parseLong(amount) * 100)));
+        }
+        shop.listen();
+        return lines.stream().allMatch(line -> isOwed(line.debt) && !waitsInAFile(line.debt)) && upload(asker, lines);
+    }
+
+    /**
+     * The last file comes again under the same keys, with the lines that it has left unused. Nobody asks why a line was set aside, so only
+     * the new preview can warn that its debt is paid.
+     */
+    boolean uploadCorrected(Move move) {
+        if (files.isEmpty()) {
+            return false;
+        }
+        File last = files.getLast();
+        shop.listen();
+        if (move.how().equals("again")) {
+            return checkAgain(last);
+        }
+        List<FileLine> lines = last.lines.stream()
+                .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.debt)))
+                .map(line -> new FileLine(line.key, line.debt, move.how().equals("all") ? null : line.cents))
+                .toList();
+        return !lines.isEmpty() && upload(last.asker, lines);
+    }
+
+    /** The product chooses the lines, whoever has paid their debts meanwhile, and gives them their keys. */
+    private boolean checkAgain(File source) {
+        Long id = files.size() == MOST_FILES ? null : desk.checkAgain(source.id, source.asker == Asker.OPERATOR);
+        if (id == null) {
+            return false;
+        }
+        source.isCheckedAgain = true;
+        source.isCancelled |= !source.isStarted;
+        File file = new File();
+        file.id = id;
+        file.asker = source.asker;
+        file.source = source;
+        file.lines = new ArrayList<>();
+        file.uploadedAt = truth.now;
+        files.add(file);
+        truth.say("File %d is checked again as file %d.".formatted(files.indexOf(source) + 1, files.size()));
+        check();
+        return true;
+    }
+
+    private static FileLine copyFromSource(File file, String key) {
+        FileLine old = file.source.lines.stream()
+                .filter(line -> key.startsWith(line.key))
+                .findAny()
+                .orElseThrow();
+        return new FileLine(key, old.debt, old.cents);
+    }
+
+    private boolean isOwed(int debt) {
+        return truth.requests(request -> request.debt == debt && !request.heard.isUnpaid())
+                .isEmpty();
+    }
+
+    private boolean waitsInAFile(int debt) {
+        return files.stream()
+                .filter(file -> !file.isCancelled)
+                .flatMap(file -> file.lines.stream())
+                .anyMatch(line -> line.debt == debt && line.request == null);
+    }
+
+    private boolean upload(Asker asker, List<FileLine> lines) {
+        if (files.size() == MOST_FILES) {
+            return false;
+        }
+        File file = new File();
+        file.asker = asker;
+        file.lines = lines;
+        file.id = desk.upload(
+                asker == Asker.OPERATOR,
+                lines.stream()
+                        .map(line -> desk.line(
+                                line.key, line.payment(), line.cents, !registrar.isRegistered(line.payment())))
+                        .toList());
+        file.uploadedAt = truth.now;
+        files.add(file);
+        truth.say("%s uploads file %d: %s."
+                .formatted(
+                        asker == Asker.OPERATOR ? "An operator" : "The shop",
+                        files.size(),
+                        lines.stream()
+                                .map(line -> "%s for debt %d as %s"
+                                        .formatted(line.cents == null ? "all" : euros(line.cents), line.debt, line.key))
+                                .toList()));
+        check();
+        return true;
+    }
+
+    /** A check that needs a silent provider is finished later, but not while commits are being lost. */
+    private void check() {
+        for (File file : files(any -> !any.isChecked && !any.isCancelled && !replicaIsBehind)) {
+            desk.check();
+            provider.endCall();
+            file.isChecked = desk.find(file.id).digest() != null;
+            for (LineResult shown : desk.lines(file.id)) {
+                if (shown.line() > file.lines.size()) {
+                    file.lines.add(copyFromSource(file, shown.key()));
+                }
+                FileLine line = file.lines.get(shown.line() - 1);
+                if (line.shown == null) {
+                    line.shown = shown;
+                    requireWholePaymentGoneIfSkipped(line);
+                    line.moneyAtCheck = otherMoney(file, line);
+                    truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
+                }
+            }
+        }
+    }
+
+    /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
+    boolean start(Move move) {
+        File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
+        return file != null && start(file);
+    }
+
+    private boolean start(File file) {
+        shop.listen();
+        Batch batch = desk.find(file.id);
+        if (!desk.start(batch, file.lines.stream().noneMatch(this::isWarnedAndPaid))) {
+            return false;
+        }
+        file.isStarted = true;
+        file.startIsLost = false;
+        file.isApproved = batch.needsApproval();
+        return truth.say("File " + (files.indexOf(file) + 1) + " is started.");
+    }
+
+    private boolean isWarnedAndPaid(FileLine line) {
+        return line.shown.verdict() == LineVerdict.LOOKS_REPEATED
+                && (!isOwed(line.debt) || truth.gone(payout -> payout.debt == line.debt) > 0);
+    }
+
+    boolean cancel(Move move) {
+        File file = move.pick(files(any -> !any.isCancelled));
+        return file != null && cancel(file);
+    }
+
+    private boolean cancel(File file) {
+        if (!desk.cancel(file.id)) {
+            return false;
+        }
+        file.isCancelled = true;
+        file.cancelIsLost = false;
+        file.startIsLost = false;
+        for (FileLine line : file.lines) {
+            if (line.isAccepted()) {
+                noteCancel(line.request);
+            }
+        }
+        return truth.say("An operator cancels file " + (files.indexOf(file) + 1) + ".");
+    }
+
+    private static void noteCancel(Request request) {
+        request.isOfCancelledBatch = true;
+        request.cancelIsRemembered |= request.sends == 0;
+        request.waitsForBatchRunner = request.sends == 0;
+    }
+
+    void stopReplica() {
+        replicaIsBehind = true;
+        for (File file : files) {
+            file.isStartedOnReplica = file.isStarted;
+            file.isCancelledOnReplica = file.isCancelled;
+            file.lines.forEach(line -> line.isDecidedOnReplica = line.request != null);
+        }
+    }
+
+    /** The lines that were accepted or refused since the replica stopped wait again, whatever was sent for them. */
+    void loseCommits() {
+        replicaIsBehind = false;
+        for (File file : files) {
+            file.startIsLost = file.isStarted && !file.isStartedOnReplica;
+            file.cancelIsLost = file.isCancelled && !file.isCancelledOnReplica;
+            file.isStarted = file.isStartedOnReplica;
+            for (FileLine line : file.lines) {
+                if (line.request != null && !line.isDecidedOnReplica) {
+                    line.request.isLostLine = line.request.heard != Heard.REFUSED;
+                    line.request = null;
+                }
+            }
+        }
+    }
+
+    /** As the runbook says. The workers have run meanwhile, so a lost cancel must not have let them send. */
+    private boolean repeatLostCommands() {
+        boolean any = false;
+        for (File file : files) {
+            any |= file.cancelIsLost ? cancel(file) : file.startIsLost && start(file);
+        }
+        return any;
+    }
+
+    /** The runner takes one step, or as many as it can. Returns whether it has done anything. */
+    boolean run(Move move) {
+        return move.how().equals("step") ? step() : run();
+    }
+
+    /** The runner does all that it can. It is never late by more than a few moves, so this comes before any time passes. */
+    boolean run() {
+        boolean hasMoved = false;
+        while (!violations.endTheStory() && step()) {
+            hasMoved = true;
+        }
+        return hasMoved;
+    }
+
+    private boolean step() {
+        if (files.isEmpty()) {
+            return false;
+        }
+        check();
+        shop.listen();
+        if (!desk.step()) {
+            return repeatLostCommands();
+        }
+        truth.say("The batch runner takes a step.");
+        shop.listen();
+        truth.requests.forEach(request -> request.waitsForBatchRunner = false);
+        List<Request> accepted = new ArrayList<>();
+        for (File file : files(any -> any.isStarted || any.isCancelled)) {
+            if (!file.cancelIsLost) {
+                desk.resume(file.id);
+            }
+            for (LineResult result : desk.lines(file.id)) {
+                FileLine line = file.lines.get(result.line() - 1);
+                if (line.request == null && result.verdict().isPayable() && isOf(file, line)) {
+                    accept(file, line, result.amount().minor());
+                    accepted.add(line.request);
+                } else if (line.request == null && file.isStarted && result.verdict() == LineVerdict.REFUSED) {
+                    refuse(file, line, result);
+                }
+            }
+        }
+        accepted.forEach(request -> money.accepted(request, product.plan()));
+        return true;
+    }
+
+    private boolean isOf(File file, FileLine line) {
+        return Long.valueOf(file.id).equals(product.batchOf(line.key));
+    }
+
+    private void accept(File file, FileLine line, long cents) {
+        truth.say("  %s becomes a refund of %s.".formatted(line.key, euros(cents)));
+        boolean needsApproval = shop.needsApproval(file.asker, line.payment(), cents);
+        boolean wasLost = findLost(line) != null;
+        Request request = newRequest(file, line, cents);
+        request.needsApproval = needsApproval;
+        request.approved = file.isApproved;
+        if (!wasLost || (request.heard != Heard.SUCCEEDED && request.heard != Heard.CANCELLED)) {
+            request.heard = Heard.ACCEPTED;
+        }
+        request.acceptedAt = truth.lines.size();
+        registrar.register(line.payment());
+        request.isAcceptedAfterCancel = file.isCancelled;
+        if (file.isCancelled) {
+            noteCancel(request);
+        } else if (line.cents == null) {
+            requireAll(file, line);
+        }
+    }
+
+    /** A refund that may still be cancelled or fail is no reason to pay less. */
+    private void requireAll(File file, FileLine line) {
+        int payment = line.payment();
+        long ofFile = file.lines.stream()
+                .filter(FileLine::isPayable)
+                .mapToLong(any -> any.shown.amount().minor())
+                .sum();
+        long left = truth.captured[payment] - knowledge.mostGone(payment) - ofFile;
+        if (left > 0 && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
+            violations.addLast("M13 a line for all that is left leaves money behind", euros(left));
+        }
+    }
+
+    private void refuse(File file, FileLine line, LineResult result) {
+        truth.say("  %s is refused: %s.".formatted(line.key, result.code()));
+        if (!truth.requests(other -> other.key.equals(line.key) && other.acceptedAt > 0)
+                .isEmpty()) {
+            return;
+        }
+        Request request = newRequest(
+                file, line, result.amount() == null ? 0 : result.amount().minor());
+        request.wasRefused = true;
+        request.heard = Heard.REFUSED;
+        if (!truth.sentFor(request).isEmpty()) {
+            violations.addLast("M14 a line that a lost send has paid is refused", line.key);
+        }
+        if (!line.isPayable()) {
+            return;
+        }
+        registrar.register(line.payment());
+        if (result.code().equals("payment_changed")
+                && line.moneyAtCheck.equals(otherMoney(file, line))
+                && !violations.excuse(knowledge.excuse(line.payment(), product.plan()))
+                && !violations.excuseIf(truth.hasDoubt(line.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
+            violations.add("P8 a line is set aside although its payment's money has not changed", line.key);
+        }
+    }
+
+    /** The request that the line's key had before a failover; null if none. */
+    private Request findLost(FileLine line) {
+        return truth.requests(request -> request.isLostLine && request.key.equals(line.key)).stream()
+                .findAny()
+                .orElse(null);
+    }
+
+    /** It replaces the refused request of an earlier file under the same key. A lost one goes on, with its sends. */
+    private Request newRequest(File file, FileLine line, long cents) {
+        line.request = findLost(line);
+        if (line.request != null) {
+            line.request.isLostLine = false;
+            line.request.cents = cents;
+            return line.request;
+        }
+        line.request = new Request(line.key, file.asker, line.debt, cents, file.uploadedAt);
+        line.request.isLine = true;
+        line.request.wasRefused = truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
+        truth.requests.add(line.request);
+        return line.request;
+    }
+
+    /** A text that changes with the payment's requests and payouts, and with news of them, unless they are this file's. */
+    private String otherMoney(File file, FileLine line) {
+        Predicate<Request> isOther =
+                request -> request == null || file.lines.stream().noneMatch(own -> own.request == request);
+        return Stream.concat(
+                        truth.requestsOf(line.payment()).stream()
+                                .filter(isOther.and(request -> !request.heard.isUnpaid()))
+                                .map(request -> request.key),
+                        truth.payoutsOf(line.payment(), payout -> isOther.test(payout.request)).stream()
+                                .map(payout ->
+                                        List.of(payout.id, payout.changedAt, payout.toldAt, payout.statusIsTold)))
+                .toList()
+                .toString();
+    }
+
+    /** When all work has ended. */
+    void atEnd() {
+        truth.requests(request -> request.isLostLine && !truth.sentFor(request).isEmpty())
+                .forEach(paid -> violations.add("M14 a line that a lost send has paid has no refund", paid.key));
+        for (File file : files(any -> any.isStarted)) {
+            Batch batch = desk.find(file.id);
+            if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
+                violations.add("M14 a line of a started batch is neither accepted nor refused", "" + batch.state());
+            }
+            for (FileLine line : file.lines) {
+                if (isLeftUnpaid(line)
+                        && !file.isCheckedAgain
+                        && !isInLaterFile(file, line)
+                        && !isInInbox(file, line)) {
+                    violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
+                }
+            }
+        }
+    }
+
+    private void requireWholePaymentGoneIfSkipped(FileLine line) {
+        int payment = line.payment();
+        if (line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
+                && knowledge.mostGone(payment) < truth.captured[payment]
+                && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
+            violations.add("M14 a line is skipped as already refunded although money is left", line.key);
+        }
+    }
+
+    /** If an earlier file has made the key's refund after this file's check, as after a failover, that file's item shows the line. */
+    private boolean isInInbox(File file, FileLine line) {
+        return desk.isInInbox(file.id)
+                || files(earlier -> earlier.id < file.id && desk.isInInbox(earlier.id)).stream()
+                        .flatMap(earlier -> earlier.lines.stream())
+                        .anyMatch(other -> other.key.equals(line.key) && other.isAccepted());
+    }
+
+    /** That file is judged for the line instead. */
+    private boolean isInLaterFile(File file, FileLine line) {
+        return files(later -> later.isStarted && later.id > file.id).stream()
+                .flatMap(later -> later.lines.stream())
+                .anyMatch(other -> other.key.equals(line.key));
+    }
+
+    /** Whether every request under the line's key and its successors was refused or has failed. */
+    private boolean isLeftUnpaid(FileLine line) {
+        return line.shown.verdict() != LineVerdict.ALREADY_REFUNDED
+                && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
+                        .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
+    }
+
+    private List<File> files(Predicate<File> which) {
+        return files.stream().filter(which).toList();
+    }
+}

@@ -1,0 +1,347 @@
+package dev.refundfence.simulator;
+
+import static dev.refundfence.simulator.Truth.euros;
+
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.simulator.Product.Acceptance;
+import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Doubt;
+import dev.refundfence.simulator.Truth.Payout;
+import dev.refundfence.simulator.Truth.Request;
+import dev.refundfence.simulator.Truth.Status;
+import dev.refundfence.simulator.Truth.Way;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** A shop that moves in: its old system refunds, and the shop declares those refunds and replays their keys. Checks M8 and P6. */
+final class ChangeOver {
+
+    /** The debts that the old system pays by itself. */
+    private static final List<Integer> DEBTS = List.of(6, 7, 3);
+
+    private static final int TRANSFERRED_DEBT = 9;
+
+    private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
+    private static final List<String> LIES = List.of("invented", "wrong_amount", "other_payment");
+
+    private final Truth truth;
+    private final Story story;
+    private final Provider provider;
+    private final Product product;
+    private final Registrar registrar;
+    private final Shop shop;
+    private final Violations violations;
+
+    /** A lost declaration has told the product of its refund, but has left no record that a later one could be matched with. */
+    private final List<Payout> declarationIsLost = new ArrayList<>();
+
+    ChangeOver(
+            Truth truth,
+            Story story,
+            Provider provider,
+            Product product,
+            Registrar registrar,
+            Shop shop,
+            Violations violations) {
+        this.truth = truth;
+        this.story = story;
+        this.provider = provider;
+        this.product = product;
+        this.registrar = registrar;
+        this.shop = shop;
+        this.violations = violations;
+    }
+
+    private List<Payout> oldRefunds(int payment) {
+        return truth.payoutsOf(payment, payout -> payout.oldKey != null && payout.isRefund());
+    }
+
+    /** The shop has paid a debt by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
+    boolean declareTransfer(Move move) {
+        int payment = truth.payment;
+        if (registrar.isRegistered(payment)
+                || truth.hasFault()
+                || truth.gone(payment, any -> true) + move.cents() > truth.captured[payment]) {
+            return false;
+        }
+        Payout transfer = truth.pay(
+                "old_transfer_" + payment, Way.TRANSFER, truth.debt(TRANSFERRED_DEBT), move.cents(), Status.PAID);
+        transfer.madeAt = Truth.START.minus(Duration.ofDays(100));
+        transfer.oldKey = "o" + truth.payouts.size();
+        return declare(payment, "whole");
+    }
+
+    /** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
+    boolean askInOwnHistory(Move move) {
+        int payment = truth.payment;
+        if (registrar.isRegistered(payment) || truth.hasFault() || truth.hasPayout(payment, any -> true)) {
+            return false;
+        }
+        Request request = truth.request(Asker.SHOP, truth.debt(0), move.cents());
+        truth.say("The shop asks for " + move.how() + " as " + request.key + ", which its history lists too.");
+        var ownRow = new EarlierRefund(request.cents, truth.now, null, request.key);
+        product.ask(
+                request,
+                null,
+                new Product.Registration(
+                        payment, product.api.paymentIds(payment).getFirst(), truth.stated[payment], List.of(ownRow)));
+        provider.endCall();
+        if (product.plan().isIn(request, RefundState.SUCCEEDED)) {
+            violations.addLast("M11 a request in its own history succeeds, and is never sent", request.key);
+        }
+        return shop.submit(request);
+    }
+
+    /** With {@code same_key} the old system pays a request that the product has got too. */
+    boolean refundByOldSystem(Move move) {
+        String how = move.how();
+        int made = oldRefunds(truth.payment).size();
+        Request asked = move.pick(truth.requests(request -> request.asker == Asker.SHOP
+                && request.payment() == truth.payment
+                && !request.inKronur
+                && truth.payouts(payout -> request.key.equals(payout.oldKey)).isEmpty()));
+        boolean isSameKey = how.startsWith("same_key");
+        boolean isBefore = !isSameKey && !how.startsWith("late");
+        if ((isSameKey ? asked == null : made >= DEBTS.size())
+                || (isBefore && (registrar.isRegistered(truth.payment) || !truth.hasJustBegun()))) {
+            return false;
+        }
+        Duration age = how.equals("long_ago") ? Duration.ofDays(200) : isBefore ? Duration.ofHours(3) : Duration.ZERO;
+        Payout payout = provider.refundByOldSystem(
+                isSameKey ? asked.debt : truth.debt(DEBTS.get(made)),
+                isSameKey ? asked.cents : move.pick(CENTS),
+                age,
+                how.contains("pending") ? Status.PENDING : Status.PAID,
+                !how.equals("long_ago") && !how.contains("unreported"));
+        if (payout == null) {
+            return false;
+        }
+        payout.oldKey = isSameKey ? asked.key : "o" + truth.payouts.size();
+        truth.hasTrouble |= !isBefore;
+        return truth.say("  Its key is " + payout.oldKey + ".");
+    }
+
+    boolean declare(Move move) {
+        return declare(truth.payment, move.how());
+    }
+
+    private boolean declare(int payment, String how) {
+        // The shop leaves out a refund that had failed before its first declaration.
+        List<Payout> named = oldRefunds(payment).stream()
+                .filter(payout -> payout.isLive() || payout.declaredAt > 0)
+                .limit(how.equals("partly") ? 1 : Long.MAX_VALUE)
+                .toList();
+        boolean isLie = LIES.contains(how);
+        List<EarlierRefund> history =
+                new ArrayList<>(named.stream().map(payout -> entry(payout, how)).toList());
+        List<Payout> transfers = truth.payoutsOf(payment, payout -> payout.oldKey != null && !payout.isRefund());
+        if (truth.mistake != null
+                || truth.currencyMisstated
+                || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
+            return false;
+        }
+        transfers.forEach(transfer -> history.add(transferEntry(transfer)));
+        // A shop that declares a refund knows what it has captured.
+        if (truth.stated[payment] < truth.captured[payment]) {
+            registrar.catchUp();
+        }
+        List<Optional<Long>> before = refundable();
+        List<Payout> told = truth.payouts(payout -> payout.toldAt > 0 && !declarationIsLost.contains(payout));
+        String refusal = registrar.declare(payment, history);
+        truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
+        requireNotRaised(payment, before, refusal);
+        if (refusal != null) {
+            // PayPal's list is behind, and a dispute explains the status that would betray a missing refund.
+            boolean isHidden = story.isAt(Brand.PAYPAL)
+                    && truth.mayLookDisputed(payment)
+                    && !named.stream().allMatch(this::isListed);
+            if (how.equals("whole")
+                    && !violations.excuseIf(mayBeRefused(payment), Excuse.HISTORY_UNCLEAR)
+                    && !violations.excuseIf(isHidden, Excuse.NOT_LISTED_YET)) {
+                violations.add("P6 a true and complete declaration is refused", refusal);
+            }
+            return true;
+        }
+        boolean listIsComplete = story.isAt(Brand.STRIPE, Brand.MOLLIE)
+                && !truth.hasFault()
+                && truth.payoutsOf(payment, any -> true).stream().allMatch(this::isListed);
+        if (isLie && listIsComplete) {
+            violations.addLast("M8 a declaration is accepted that the provider's list contradicts", how);
+        }
+        if (isLie) {
+            mislead(Excuse.FALSE_DECLARATION);
+        }
+        transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
+        // The entry with the wrong amount names no true refund.
+        for (int i = how.equals("wrong_amount") ? 1 : 0; i < named.size(); i++) {
+            declared(named.get(i), history.get(i), told.contains(named.get(i)));
+        }
+        return true;
+    }
+
+    private static EarlierRefund transferEntry(Payout transfer) {
+        return new EarlierRefund(transfer.cents, transfer.madeAt, null, transfer.oldKey, true);
+    }
+
+    private static EarlierRefund entry(Payout payout, String how) {
+        boolean onlyAmount = how.equals("amount_only");
+        return new EarlierRefund(
+                payout.cents,
+                onlyAmount || how.equals("no_date") ? null : payout.madeAt,
+                onlyAmount || how.equals("no_id") ? null : payout.id,
+                onlyAmount || how.equals("no_key") ? null : payout.oldKey);
+    }
+
+    /** Returns false if this lie is not possible now. */
+    private boolean addLie(List<EarlierRefund> history, int payment, String how) {
+        Instant at = Truth.START.minus(Duration.ofDays(1));
+        if (how.equals("invented")) {
+            return history.add(new EarlierRefund(1_000, at, product.api.id(Way.DASHBOARD, 97), null));
+        }
+        if (how.equals("other_payment")) {
+            return truth.live(payout -> payout.isRefund() && payout.payment() != payment).stream()
+                    .findFirst()
+                    .map(other -> history.add(new EarlierRefund(other.cents, at, other.id, null)))
+                    .orElse(false);
+        }
+        if (!history.isEmpty()) {
+            EarlierRefund first = history.getFirst();
+            history.set(0, new EarlierRefund(first.amountMinor() + 500, at, first.providerRefundId(), null));
+        }
+        return !history.isEmpty();
+    }
+
+    private List<Optional<Long>> refundable() {
+        return IntStream.range(0, Truth.PAYMENTS).mapToObj(product::refundable).toList();
+    }
+
+    private void requireNotRaised(int payment, List<Optional<Long>> before, String refusal) {
+        List<Optional<Long>> after = refundable();
+        String change = before + " became " + after;
+        if (refusal != null && !after.equals(before)) {
+            violations.addLast("M8 a refused declaration changes what is refundable", change);
+        }
+        for (int each = 0; each < Truth.PAYMENTS; each++) {
+            // The read may show that money has come back, or that a report was false.
+            boolean readHasNews = story.contract().canReadRefundsOfPayment()
+                    && (truth.hasDoubt(each, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
+                            || !truth.payoutsOf(payment, payout -> !payout.isLive())
+                                    .isEmpty());
+            if (after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE)
+                    && !violations.excuseIf(readHasNews, Excuse.READ_HAS_NEWS)) {
+                violations.addLast("M8 a declaration raises what is refundable", change);
+            }
+        }
+    }
+
+    private boolean mayBeRefused(int payment) {
+        List<Payout> old = oldRefunds(payment);
+        return truth.silent
+                || truth.hasDoubt(payment, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
+                || old.stream().anyMatch(payout -> !payout.isLive() || payout.revivals > 0)
+                || truth.gone(payment, payout -> payout.isRefund() || payout.oldKey != null) > truth.captured[payment]
+                || !truth.payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold)
+                        .isEmpty()
+                || old.stream().anyMatch(payout -> payout.request != null && payout.keyedAt == 0);
+    }
+
+    private void declared(Payout payout, EarlierRefund entry, boolean wasReported) {
+        if (entry.providerRefundId() != null || entry.wasPaidAnotherWay()) {
+            payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
+        } else if (!canBeMatched(payout, entry, wasReported)) {
+            mislead(Excuse.AMBIGUOUS_DECLARATION);
+        }
+        if (payout.isLive() && payout.revivals == 0) {
+            truth.tell(payout);
+        }
+        payout.isHistory |= truth.requestsOf(payout.payment()).stream().allMatch(request -> request.isHistory);
+        payout.declaredAt = payout.declaredAt == 0 ? truth.lines.size() : payout.declaredAt;
+        if (entry.operationKey() == null || payout.keyedAt > 0) {
+            return;
+        }
+        payout.keyedAt = truth.lines.size();
+        Request asked = requestUnder(payout.oldKey);
+        payout.isHistory = asked == null;
+        payout.request = asked == null ? truth.history(payout) : asked;
+        // The shop cannot tell whether the product has kept a refused request, and so what the key has become.
+        if (payout.request.acceptedAt == 0) {
+            violations.endWithoutVerdict(Excuse.REFUSED_KEY_DECLARED);
+        }
+    }
+
+    /** Whether its amount and date lead to this refund and to no other. */
+    private boolean canBeMatched(Payout payout, EarlierRefund entry, boolean wasReported) {
+        return truth.payoutsOf(payout.payment(), other -> other.isRefund() && other.cents == payout.cents)
+                                .size()
+                        == 1
+                && (isListed(payout) || (wasReported && entry.refundedAt() != null));
+    }
+
+    private boolean isListed(Payout payout) {
+        return story.contract().canReadRefundsOfPayment()
+                && payout.madeAt.isBefore(
+                        truth.now.minus(story.contract().lookup().visibilityDelay()));
+    }
+
+    private void mislead(Excuse why) {
+        violations.excuse(why);
+        truth.booksAreMisled = true;
+        truth.hasTrouble = true;
+        truth.doubtAllPayments(Doubt.FALSE_INPUT);
+    }
+
+    private Request requestUnder(String key) {
+        return truth.requests(request -> request.key.equals(key)).stream()
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Asks under an old refund's key. With {@code anew}, asks under a new key for the debt of one that has come back. */
+    boolean replay(Move move) {
+        Payout old = move.pick(truth.payoutsOf(truth.payment, payout -> payout.oldKey != null));
+        if (old == null || truth.currencyMisstated) {
+            return false;
+        }
+        Request known = requestUnder(old.oldKey);
+        if (move.how().equals("anew")) {
+            return known != null && known.isHistory && shop.askFor(old.debt, old.cents);
+        }
+        if (known != null && !known.isHistory) {
+            return false;
+        }
+        truth.say("The shop replays " + old.oldKey + " of " + euros(old.cents) + ".");
+        if (known == null) {
+            return shop.submit(truth.request(old.oldKey, Asker.SHOP, old.debt, old.cents));
+        }
+        if (registrar.ask(known) == Acceptance.TOO_LARGE) {
+            violations.addLast("M8 a declared key does not answer as its refund", known.key);
+        }
+        return true;
+    }
+
+    /** Forgets the declarations after that line of the story, and returns their payments. */
+    List<Integer> loseDeclarationsAfter(int line) {
+        List<Payout> lost = truth.payouts(payout -> payout.declaredAt > line || payout.keyedAt > line);
+        lost.stream().filter(payout -> payout.declaredAt > line).forEach(declarationIsLost::add);
+        for (Payout payout : lost) {
+            if (payout.keyedAt > line) {
+                truth.requests.removeIf(request -> request.isHistory && request == payout.request);
+                payout.request = null;
+                payout.keyedAt = 0;
+            }
+            payout.declaredAt = payout.declaredAt > line ? 0 : payout.declaredAt;
+            // The shop has said all that it knows, so the product must not pay this debt again.
+            payout.isHistory = false;
+        }
+        return lost.stream().map(Payout::payment).distinct().toList();
+    }
+
+    void declareAgain(int payment) {
+        declare(payment, "whole");
+    }
+}

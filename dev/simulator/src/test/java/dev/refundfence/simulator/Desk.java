@@ -1,0 +1,455 @@
+package dev.refundfence.simulator;
+
+import static dev.refundfence.simulator.Product.PROVIDER;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.rules.Outflow;
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.engine.report.RefundQueries;
+import dev.refundfence.engine.report.WorkList;
+import dev.refundfence.engine.review.OperatorPermissions;
+import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.review.Resolutions;
+import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.review.WebhookGaps;
+import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.settlement.SettlementFile;
+import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.simulator.Truth.Request;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The product as operators reach it; see {@link Product}. */
+final class Desk {
+
+    static final String FIRST = "ann";
+    static final String SECOND = "bob";
+
+    static final OperatorPermissions STAFF = StoreFixture.staff(
+            Map.of(FIRST, Set.of(OperatorPermissions.Role.REVIEWER), SECOND, Set.of(OperatorPermissions.Role.APPROVER)),
+            new AloneLimits(Map.of(Product.CURRENCY, Truth.ALONE_LIMIT), Product.THRESHOLDS));
+
+    /** What the reason of a case tells the person who reads it. */
+    enum Topic {
+        /** A send of the refund may have been carried out. */
+        MAY_BE_SENT,
+        UNREACHABLE,
+        /** Other money may have paid the refund's debt, so it is not sent. */
+        OTHER_MONEY,
+        LOST_COMMITS,
+        /** A report that nothing has confirmed. */
+        UNPROVEN,
+        /** A report has put the books in doubt, and the payment cannot be read. */
+        UNREAD,
+        /** Two payouts may be one debt, or exceed the payment. */
+        TOO_MUCH_PAID,
+        NOT_PAID_AFTER_ALL,
+        BOOKING_DIFFERS,
+        OTHER;
+
+        static Topic of(String reason) {
+            return switch (reason) {
+                case "outcome_unknown",
+                        "no_resend_guarantee",
+                        "declined_after_unknown",
+                        "ambiguous_lookup",
+                        "pending_too_long" -> MAY_BE_SENT;
+                case "provider_unreachable" -> UNREACHABLE;
+                case "refunded_outside" -> OTHER_MONEY;
+                case "lost_commits" -> LOST_COMMITS;
+                case "hint_unproven" -> UNPROVEN;
+                case "payment_unread" -> UNREAD;
+                case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
+                case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
+                case "booking_differs" -> BOOKING_DIFFERS;
+                default -> OTHER;
+            };
+        }
+    }
+
+    /** Something that the product lists for a person to decide. {@code key} is null if it is about the payment. */
+    record Case(int payment, String key, String reason, Long proposal) {
+
+        Topic topic() {
+            return Topic.of(reason);
+        }
+    }
+
+    /**
+     * An outflow on a page.
+     *
+     * @param reference the id of its payout, if the product knows that
+     * @param counts whether it lowers the balance
+     * @param key of the refund that it pays; null if none
+     */
+    record Listed(
+            long id,
+            String reference,
+            long cents,
+            boolean isTransfer,
+            boolean counts,
+            boolean isConfirmed,
+            boolean isPending,
+            boolean inDoubt,
+            String key) {}
+
+    /** An open case on a page. {@code key} is null if it is about the payment. */
+    record Difference(long id, Topic topic, String key) {}
+
+    /**
+     * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
+     *
+     * @param offers the decisions that apply, although the product may still refuse them
+     * @param warns whether it shows other money that may have paid the debt
+     */
+    record Page(
+            int payment,
+            Request request,
+            String version,
+            Set<Verb> offers,
+            List<Listed> outflows,
+            List<Listed> suspects,
+            List<Difference> differences,
+            boolean warns) {}
+
+    enum Verb {
+        BOOK,
+        NOTHING_MOVED,
+        TRANSFER,
+        SEND_AGAIN,
+        LOOK_AGAIN,
+        BOTH_OWED,
+        ALREADY_PAID,
+        CONFIRM,
+        DISMISS,
+        ACCEPT,
+        RECORD_TRANSFER,
+        CLOSE_DISPUTE,
+        ACCEPT_GAP
+    }
+
+    /** A decision. {@code id} is that of a payout. {@code number} is an amount in cents, or the id of an outflow or a case. */
+    record Command(Verb verb, String id, long number) {
+
+        Command(Verb verb) {
+            this(verb, null, 0);
+        }
+
+        String words() {
+            return switch (verb) {
+                case BOOK -> "book " + Truth.euros(number) + " as " + id;
+                case NOTHING_MOVED -> "nothing moved";
+                case TRANSFER -> "it is paid by a bank transfer";
+                case SEND_AGAIN -> "send it again";
+                case LOOK_AGAIN -> "look it up again";
+                case BOTH_OWED -> "both are owed";
+                case ALREADY_PAID -> "other money has paid it";
+                case CONFIRM -> "confirm " + id;
+                case DISMISS -> "dismiss " + Objects.requireNonNullElse(id, "its outflow");
+                case ACCEPT -> "accept the difference";
+                case RECORD_TRANSFER -> "record a transfer";
+                case CLOSE_DISPUTE -> "close the dispute " + id;
+                case ACCEPT_GAP -> "nothing is missing since the failover";
+            };
+        }
+    }
+
+    /** The product's answer to a decision. */
+    sealed interface Answer {
+        record Applied() implements Answer {}
+
+        record Waits(long proposal) implements Answer {}
+
+        record TooEarly(Duration retryAfter) implements Answer {}
+
+        record LookUpFirst() implements Answer {}
+
+        record Refused(String why) implements Answer {}
+    }
+
+    enum Entry {
+        PAID,
+        FAILED,
+        RETURNED,
+        CHARGEBACK
+    }
+
+    /** A line of a settlement file. {@code providerKey} is null if it names none. */
+    record Line(Entry entry, String id, long cents, int payment, String providerKey) {}
+
+    private final Product product;
+    private final Transactions transactions;
+    private final Resolutions resolutions;
+    private final WebhookGaps gaps;
+    private final Map<Subject, Page> pages = new HashMap<>();
+    private long pagesAsOf;
+    private List<Case> inbox;
+    private long inboxAsOf = -1;
+    private int commands;
+
+    Desk(Product product) {
+        this.product = product;
+        transactions = product.transactions;
+        gaps = new WebhookGaps(transactions, STAFF);
+        resolutions =
+                new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
+    }
+
+    /** The list as people see it. It is slow to read, so it is kept until anything else uses the database. */
+    List<Case> inbox() {
+        if (inboxAsOf != product.stage.transactions()) {
+            inbox = new WorkList(transactions)
+                    .page(null, WorkList.SortOrder.AGE, 0, 100).stream()
+                            .map(item -> new Case(
+                                    Product.payment(item.paymentId()),
+                                    item.operationKey(),
+                                    item.reason(),
+                                    item.awaitingApproval()))
+                            .toList();
+            inboxAsOf = product.stage.transactions();
+        }
+        return inbox;
+    }
+
+    /** The inbox without unpaid refunds and holds, which say of no sum that it is in doubt. */
+    List<Case> cases() {
+        return inbox().stream()
+                .filter(item -> WaitsFor.followUps().stream()
+                                .noneMatch(wait -> wait.word().equals(item.reason()))
+                        && !item.reason().startsWith(WaitsFor.Held.PREFIX))
+                .toList();
+    }
+
+    /** Null if the product does not have the refund. */
+    Page open(Request request) {
+        return open(request.payment(), request);
+    }
+
+    /** Null if the payment is not registered. */
+    Page open(int payment) {
+        return open(payment, null);
+    }
+
+    private Page open(int payment, Request request) {
+        // Most tries of a decision end at the page, so it is kept until anything else uses the database.
+        if (pagesAsOf != product.stage.transactions()) {
+            pages.clear();
+        }
+        Page page = pages.computeIfAbsent(subject(payment, request), subject -> {
+            ReviewState standing = resolutions.reviewState(subject);
+            return standing == null ? null : page(payment, request, standing);
+        });
+        pagesAsOf = product.stage.transactions();
+        return page;
+    }
+
+    private static Page page(int payment, Request request, ReviewState standing) {
+        List<Resolution> choices =
+                standing.choices().stream().map(ReviewState.Choice::resolution).toList();
+        return new Page(
+                payment,
+                request,
+                standing.version(),
+                Stream.of(Verb.values())
+                        .filter(verb -> resolution(verb) != null && choices.contains(resolution(verb)))
+                        .collect(Collectors.toSet()),
+                standing.outflows().stream().map(Desk::listed).toList(),
+                standing.suspects().stream().map(Desk::listed).toList(),
+                standing.cases().stream()
+                        .filter(stored -> !stored.accepted())
+                        .map(stored -> new Difference(
+                                stored.id(), Topic.of(stored.reason().word()), stored.operationKey()))
+                        .toList(),
+                standing.disputed()
+                        || !standing.suspects().isEmpty()
+                        || !standing.laterRefunds().isEmpty());
+    }
+
+    private static Listed listed(PaymentBooks.OutflowEntry entry) {
+        Outflow outflow = entry.outflow();
+        return new Listed(
+                outflow.id(),
+                outflow.reference(),
+                entry.countedMinor(),
+                outflow.kind() == OutflowKind.TRANSFER,
+                outflow.state() != OutflowState.REVERSED,
+                outflow.state() == OutflowState.CONFIRMED,
+                outflow.status().proven() == ReportedRefund.Status.PENDING,
+                outflow.status().hasContradictingHint(),
+                entry.operationKey());
+    }
+
+    private static Subject subject(int payment, Request request) {
+        return request == null
+                ? new Subject.OfPayment(Product.SHOP, Product.paymentId(payment))
+                : new Subject.OfRefund(Product.key(request));
+    }
+
+    /** Null if it is about no refund or payment. */
+    private static Resolution resolution(Verb verb) {
+        return switch (verb) {
+            case BOOK -> Resolution.CONFIRM_SUCCEEDED;
+            case NOTHING_MOVED -> Resolution.CONFIRM_NOTHING_MOVED;
+            case TRANSFER -> Resolution.PAID_ANOTHER_WAY;
+            case SEND_AGAIN -> Resolution.SEND_AGAIN;
+            case LOOK_AGAIN -> Resolution.LOOK_UP_AGAIN;
+            case BOTH_OWED -> Resolution.BOTH_OWED;
+            case ALREADY_PAID -> Resolution.ALREADY_PAID;
+            case CONFIRM -> Resolution.CONFIRM_OUTFLOW;
+            case DISMISS -> Resolution.DISMISS_OUTFLOW;
+            case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
+            case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
+            case CLOSE_DISPUTE -> Resolution.CLOSE_DISPUTE;
+            case ACCEPT_GAP -> null;
+        };
+    }
+
+    /** The first operator's decision. */
+    Answer decide(Page page, Command command) {
+        if (!page.offers().contains(command.verb())) {
+            return new Answer.Refused("it does not apply");
+        }
+        product.tick();
+        Proposal.Details details = switch (command.verb()) {
+            case BOOK, RECORD_TRANSFER -> Proposal.Details.forConfirmSucceeded(command.id(), command.number());
+            case ALREADY_PAID, CONFIRM, DISMISS -> ProposalDetails.ofOutflow(command.number());
+            case ACCEPT -> ProposalDetails.ofCase(command.number());
+            case CLOSE_DISPUTE ->
+                ProposalDetails.ofDispute(command.id(), command.number() == 0 ? null : command.number());
+            default -> Proposal.Details.NONE;
+        };
+        Proposal proposal = new Proposal(
+                subject(page.payment(), page.request()),
+                page.version(),
+                resolution(command.verb()),
+                details,
+                new Proposal.Justification("the dashboard", "decision " + ++commands),
+                FIRST);
+        return switch (resolutions.propose(proposal, Resolutions.DecisionMode.SINGLE)) {
+            case ResolutionAnswer.Applied applied -> new Answer.Applied();
+            case ResolutionAnswer.AwaitingApproval waiting -> new Answer.Waits(waiting.id());
+            case ResolutionAnswer.Refused early
+            when early.retryAfter() != null -> new Answer.TooEarly(early.retryAfter());
+            case ResolutionAnswer.Refused refused
+            when refused.obstacle() == ResolutionAnswer.Obstacle.LOOK_UP_FIRST -> new Answer.LookUpFirst();
+            case ResolutionAnswer.Refused refused -> new Answer.Refused(refused.detail());
+            case ResolutionAnswer.Rejected rejected -> new Answer.Refused("it was rejected");
+        };
+    }
+
+    boolean approve(long proposal) {
+        product.tick();
+        String effect = new Reviews(transactions)
+                .proposals(List.of(proposal))
+                .getFirst()
+                .effect();
+        return resolutions.approve(proposal, effect, SECOND, Resolutions.DecisionMode.SINGLE)
+                instanceof ResolutionAnswer.Applied;
+    }
+
+    void reject(long proposal) {
+        product.tick();
+        resolutions.reject(proposal, "we take it from here", SECOND);
+    }
+
+    /** Approves or rejects a refund that is held for that. Returns whether it was. */
+    boolean answerRequest(Request request, boolean approve) {
+        product.tick();
+        RefundDetails details = new RefundQueries(transactions).details(Product.key(request));
+        if (details == null || !HoldReason.APPROVAL.word().equals(details.hold())) {
+            return false;
+        }
+        ReviewState waiting = resolutions.reviewState(new Subject.OfRefund(Product.key(request)));
+        ResolutionAnswer answer = approve
+                ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
+                : resolutions.reject(waiting.proposal(), "not owed", FIRST);
+        return !(answer instanceof ResolutionAnswer.Refused);
+    }
+
+    /** Whether operators have yet to cover what the product may have missed in a failover. */
+    boolean hasGap() {
+        return !gaps.listOpen().isEmpty();
+    }
+
+    /** Two operators say that nothing is missing any more. */
+    void acceptGap() {
+        product.tick();
+        var grounds = new Proposal.Justification("the dashboard", "the webhooks were repeated");
+        gaps.propose(PROVIDER, gaps.listOpen().getFirst().version(), grounds, FIRST);
+        WebhookGaps.WaitingProposal proposed = gaps.listOpen().getFirst().proposal();
+        resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.DecisionMode.SINGLE);
+    }
+
+    void setPause(boolean paused, String reason) {
+        product.tick();
+        var controls = new ProviderControls(transactions);
+        var change =
+                new ProviderControl.Change(paused, null, controls.get(PROVIDER).changedAt());
+        controls.change(PROVIDER, change, new ProviderControl.AuditInfo(FIRST, reason));
+    }
+
+    void upload(List<Line> file) {
+        product.tick();
+        List<SettlementLine> lines = new ArrayList<>();
+        for (Line line : file) {
+            SettlementLine.Status status = switch (line.entry()) {
+                case PAID -> SettlementLine.Status.SUCCEEDED;
+                case FAILED -> SettlementLine.Status.FAILED;
+                case RETURNED -> SettlementLine.Status.RETURNED;
+                case CHARGEBACK -> SettlementLine.Status.CHARGEBACK;
+            };
+            lines.add(line(lines.size() + 1, line, status));
+        }
+        SettlementFiles files = new SettlementFiles(transactions);
+        String hash = Sha256.hex("file " + ++commands);
+        SettlementFile stored = files.beginUpload(
+                new SettlementFile.Content(
+                        PROVIDER, product.account(), hash, "plain", "file", lines.size(), null, null, null, null),
+                FIRST);
+        files.addLines(stored.id(), 0, lines);
+        files.markStored(stored.id());
+        files.compareAndStoreEvidence(files.find(stored.id()));
+    }
+
+    private SettlementLine line(int number, Line line, SettlementLine.Status status) {
+        return new SettlementLine(
+                number,
+                line.providerKey(),
+                line.id(),
+                new Money(line.cents(), Product.CURRENCY),
+                status,
+                product.api.paymentIds(line.payment()),
+                "",
+                false,
+                null);
+    }
+
+    /** The key that the refund's first send has or would have. */
+    String providerKey(Request request) {
+        return product.gateway.contract().key().keyOf(Product.key(request)).value();
+    }
+}

@@ -1,0 +1,198 @@
+package dev.refundfence.simulator;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * One thing that an actor does. As text it is {@code kind:how@which}, such as {@code ask:30@1}.
+ *
+ * @param how one of the kind's options; empty if it has none
+ * @param which picks the debt, refund or message, modulo how many there are, so that a move survives the removal of others
+ */
+record Move(Kind kind, String how, int which) {
+
+    private static final String EUROS = "30 30 30 30 25 25 70 100 100";
+    private static final String LINES = "30 30 25 70 all all 30+30 30+all";
+    private static final String DECISIONS =
+            "nothing_moved book book_dashboard book_mistyped transfer transfer send_again look_again both_owed both_owed already_paid";
+
+    /** What can happen, how often, and in which ways. The first way is the plainest, and a repeated one is likelier. */
+    enum Kind {
+        // The shop, and another caller
+        ASK(100, 10, EUROS),
+        CANCEL(15, 2, ""),
+        OTHER_PAYMENT(12, 3, ""),
+        MARK(10, 5, "set clear"),
+        MISSTATE_CURRENCY(3, 4, ""),
+        STRANGER_ASKS(10, 2, EUROS),
+        // The provider, the customer and the bank
+        NEXT_SEND(
+                65,
+                8,
+                "pending pending pending overtaken reply_lost reply_lost request_lost request_lost request_late rate_limited rate_limited declined no_funds fails pays_less pays_more"),
+        LOOK_UPS(15, 2, "silent silent answered"),
+        COMPLETE(70, 10, ""),
+        RETURN(50, 8, "failed reversed"),
+        TAKE_BACK(15, 10, ""),
+        DASHBOARD(40, 5, EUROS + " 5 5"),
+        DISPUTE(25, 5, EUROS),
+        END_DISPUTE(60, 5, "lost won"),
+        REOPEN(30, 5, ""),
+        PARTIAL_CAPTURE(3, 4, ""),
+        VANISH(60, 10, ""),
+        DEBIT(0, 0, ""),
+        END_DEBIT(0, 5, "arrives arrives fails"),
+        WEBHOOKS(35, 3, "lost lost late late thin totals early prompt"),
+        DELIVER(70, 10, "once twice forged"),
+        // The workers, and time
+        STALL(25, 4, "after_claim in_call before_write"),
+        WAKE(70, 2, "goes_on dies"),
+        CRASH(15, 4, "after_claim after_claim in_call before_write"),
+        WAIT(60, 5, "2h 10m 2d 2d 30d 61d"),
+        // The database
+        REPLICA_STOPS(4, 5, ""),
+        FAILOVER(100, 3, ""),
+        COVER_GAP(50, 2, ""),
+        // The operators
+        PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
+        RESUME(70, 3, ""),
+        OPERATOR_ASKS(15, 5, EUROS),
+        OPERATOR_REPLACES(15, 10, ""),
+        APPROVE_REQUEST(75, 10, ""),
+        REJECT_REQUEST(25, 5, ""),
+        OPEN_PAGE(25, 6, ""),
+        DECIDE(70, 40, DECISIONS),
+        PROPOSE(40, 30, DECISIONS),
+        APPROVE(70, 15, ""),
+        ALONE(50, 25, "nothing_moved nothing_moved book_invented book_too_little book_dashboard dismiss"),
+        OVERRULE(30, 6, ""),
+        TRANSFER_ANYWAY(10, 10, ""),
+        UPLOAD(
+                30,
+                4,
+                "true wrong_id says_paid says_paid says_returned wrong_amount wrong_payment invented invented_chargeback early_chargeback"),
+        // A shop with a past
+        OLD_REFUND(
+                60,
+                6,
+                "long_ago long_ago recent recent pending pending_unreported late late late_unreported late_pending same_key same_key_unreported"),
+        DECLARE(
+                80,
+                10,
+                "whole whole whole whole whole no_id no_date no_key amount_only partly invented wrong_amount other_payment"),
+        REPLAY(70, 8, "key key anew"),
+        OLD_TRANSFER(30, 6, "30 25 70"),
+        ASK_IN_OWN_HISTORY(30, 6, "30 25"),
+        CARRY(40, 4, "id other_form alone"),
+        FIRST_PARCEL(10, 4, ""),
+        CAPTURE_MORE(80, 8, "registered unregistered"),
+        REPEAT_FIRST_PARCEL(15, 3, ""),
+        MISREGISTER(5, 3, "id id too_much too_little currency"),
+        CORRECT(90, 10, "now now in_read"),
+        // Batches
+        BATCH(100, 5, LINES),
+        OPERATORS_BATCH(50, 3, LINES),
+        START_BATCH(100, 15, ""),
+        RUN_BATCH(100, 15, "fully fully step"),
+        CANCEL_BATCH(40, 4, ""),
+        CORRECT_BATCH(80, 10, "same all again"),
+        // Single requests that depend on the balance
+        ASK_FOR_ALL(50, 6, "unseen seen"),
+        ASK_AS_SEEN(50, 6, "30 30 25 70"),
+        CLICK_AGAIN(100, 10, ""),
+        // The present payment's seller
+        DISCONNECT(50, 4, ""),
+        RECONNECT(100, 8, ""),
+        EMPTY_BALANCE(50, 4, ""),
+        TOP_UP(100, 8, "");
+
+        /** These occur only in stories with sellers. */
+        static final Set<Kind> OF_SELLERS = EnumSet.range(DISCONNECT, TOP_UP);
+
+        /** These occur only in the themes of batches. */
+        static final Set<Kind> OF_BATCHES = EnumSet.range(BATCH, CLICK_AGAIN);
+
+        /** These occur only in the themes of a shop with a past. */
+        static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);
+
+        /** What may happen in a story without a fault. */
+        static final Set<Kind> EVERYDAY = EnumSet.of(
+                ASK,
+                CANCEL,
+                OTHER_PAYMENT,
+                WEBHOOKS,
+                DELIVER,
+                STALL,
+                WAKE,
+                WAIT,
+                PAUSE,
+                RESUME,
+                OPERATOR_ASKS,
+                APPROVE_REQUEST,
+                REJECT_REQUEST);
+
+        /** In how many of a hundred stories it may occur. */
+        final int share;
+
+        /** How often it is tried there, compared with the others. Most tries of a decision find nothing to decide. */
+        final int frequency;
+
+        private final String options;
+
+        Kind(int share, int frequency, String options) {
+            this.share = share;
+            this.frequency = frequency;
+            this.options = options;
+        }
+
+        List<String> options() {
+            return List.of(options.split(" "));
+        }
+
+        /** {@code favourite}: the way to take if this kind has it; null for none. */
+        Move any(Random random, String favourite) {
+            List<String> ways = options();
+            String way = ways.get(random.nextInt(ways.size()));
+            // Most moves pick the first candidate. A dashboard refund is often for another debt.
+            int which = Math.max(0, this == DASHBOARD ? random.nextInt(4) - 1 : random.nextInt(9) - 6);
+            return new Move(this, favourite != null && ways.contains(favourite) ? favourite : way, which);
+        }
+    }
+
+    Move {
+        if (!kind.options().contains(how)) {
+            throw new IllegalArgumentException(kind + " takes one of " + kind.options() + ", not '" + how + "'");
+        }
+    }
+
+    /** Without a way, the move has its kind's plainest. */
+    static Move parse(String text) {
+        String[] target = text.split("@");
+        String[] words = target[0].split(":");
+        Kind kind = Kind.valueOf(words[0].toUpperCase(Locale.ROOT));
+        return new Move(
+                kind,
+                words.length > 1 ? words[1] : kind.options().getFirst(),
+                target.length > 1 ? Integer.parseInt(target[1]) : 0);
+    }
+
+    /** For a move whose option is an amount in euros. */
+    long cents() {
+        return Long.parseLong(how) * 100;
+    }
+
+    /** Null if there is none. */
+    <T> T pick(List<T> candidates) {
+        return candidates.isEmpty() ? null : candidates.get(which % candidates.size());
+    }
+
+    @Override
+    public String toString() {
+        return kind.name().toLowerCase(Locale.ROOT)
+                + (how.isEmpty() ? "" : ":" + how)
+                + (which == 0 ? "" : "@" + which);
+    }
+}

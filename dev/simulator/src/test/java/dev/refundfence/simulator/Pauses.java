@@ -1,0 +1,32 @@
+package dev.refundfence.simulator;
+
+/** The operator who pauses and resumes sends. */
+final class Pauses {
+
+    private final Truth truth;
+    private final Desk desk;
+
+    Pauses(Truth truth, Desk desk) {
+        this.truth = truth;
+        this.desk = desk;
+    }
+
+    boolean pause(Move move) {
+        if (truth.paused) {
+            return false;
+        }
+        truth.paused = true;
+        truth.wasHeldUp = true;
+        desk.setPause(true, move.how());
+        return truth.say("An operator pauses sends, and writes \"" + move.how() + "\" as the reason.");
+    }
+
+    boolean resume() {
+        if (!truth.paused) {
+            return false;
+        }
+        truth.paused = false;
+        desk.setPause(false, "over");
+        return truth.say("An operator resumes sends.");
+    }
+}

@@ -1,0 +1,701 @@
+package dev.refundfence.simulator;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.InMemoryBindingStore;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchProviders;
+import dev.refundfence.engine.batch.BatchRunner;
+import dev.refundfence.engine.books.Origin;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.calls.OutflowCalls;
+import dev.refundfence.engine.calls.PaymentReader;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.calls.WithoutTemporal;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
+import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.Holds;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.inbox.DisputeInbox;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OrphanMatcher;
+import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.intake.DailyLimits;
+import dev.refundfence.engine.intake.PaymentPreviews;
+import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.ConsistencyCheck;
+import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.WaitsFor;
+import dev.refundfence.provider.Json;
+import dev.refundfence.provider.PaymentQuery;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.SendRequest;
+import dev.refundfence.provider.WebhookMessage;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.simulator.Desk.Case;
+import dev.refundfence.simulator.Truth.Asker;
+import dev.refundfence.simulator.Truth.Heard;
+import dev.refundfence.simulator.Truth.Request;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/**
+ * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones that know the
+ * store. They translate and wire as the application does, and judge nothing.
+ */
+class Product {
+
+    static final String PROVIDER = "provider";
+    static final String CURRENCY = "EUR";
+    static final Caller SHOP = new Caller("shop");
+
+    // Every currency has the same limits in minor units.
+    static final Map<String, Long> THRESHOLDS = inEachCurrency(Truth.THRESHOLD);
+    static final DailyLimits LIMITS = new DailyLimits(Map.of(SHOP.value(), inEachCurrency(Truth.DAILY_LIMIT)));
+
+    private static final Caller STRANGER = new Caller("stranger");
+    private static final String PAYMENT = "payment-";
+    private static final Duration LEASE = Duration.ofSeconds(60);
+    private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
+    private static final FailoverMonitor.Settings WATCH =
+            new FailoverMonitor.Settings(Duration.ofSeconds(20), Duration.ofDays(30), Duration.ZERO, false);
+
+    private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
+
+    /** The columns are those of {@link Row}. */
+    private static final String PLAN = """
+            SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
+                   COALESCE(review_reason, waits_for), state,
+                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled')),
+                   (SELECT type FROM outbox_events e WHERE e.job_id = j.id ORDER BY e.id DESC LIMIT 1)
+              FROM refund_jobs j WHERE NOT refused
+            UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
+              FROM outflows WHERE next_look_up_at IS NOT NULL
+            UNION ALL SELECT 'unchecked', 0, payment_id, NULL, NULL, NULL, NULL, FALSE, NULL
+              FROM outflows WHERE (state = 'reported' OR (hint IS NOT NULL AND NOT (state = 'reversed' AND hint = 'failed')))
+               AND (payment_id IS NOT NULL OR next_look_up_at IS NOT NULL)
+            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
+              FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
+            UNION ALL SELECT 'payment', reserved_minor + refunded_minor + outside_minor, payment_id, NULL, read_due_at,
+                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open, NULL
+              FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id)""";
+
+    /**
+     * One row of {@link #PLAN}. Of a payment, {@code id} is what is taken of it, and {@code state} is that of its requested read.
+     *
+     * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a look-up is for a hint, or a payment is disputed
+     */
+    private record Row(
+            String kind,
+            long id,
+            String payment,
+            String key,
+            Instant at,
+            String reason,
+            String state,
+            boolean flag,
+            String lastEvent) {
+
+        static Row of(ResultSet row) throws SQLException {
+            LocalDateTime at = row.getObject(5, LocalDateTime.class);
+            return new Row(
+                    row.getString(1),
+                    row.getLong(2),
+                    row.getString(3),
+                    row.getString(4),
+                    at == null ? null : at.toInstant(ZoneOffset.UTC),
+                    row.getString(6),
+                    row.getString(7),
+                    row.getBoolean(8),
+                    row.getString(9));
+        }
+    }
+
+    /** The simulator's side of each call to the provider. */
+    interface Wire {
+        void sendLeaves(String operationKey, String providerPaymentId);
+
+        /** Whether the reply to a send or a look-up arrives. It may stall the worker, or throw. */
+        boolean replyArrives();
+
+        /** What a read of the payment has seen always arrives. */
+        void readReturns();
+    }
+
+    enum Acceptance {
+        ACCEPTED,
+        REFUSED,
+        /** Refused for good under this key. */
+        TOO_LARGE,
+        BALANCE_CHANGED,
+        OVER_DAILY_LIMIT
+    }
+
+    /** {@code payment} is null if the caller gives no id of its own, and {@code cents} if the provider is to be asked. */
+    record Registration(Integer payment, String providersId, Long cents, List<EarlierRefund> history) {}
+
+    enum Cancellation {
+        CANCELLED,
+        IN_PROGRESS,
+        TOO_LATE
+    }
+
+    /** An event to a caller. {@code cents} is what it says has moved. */
+    record Event(String key, Heard heard, long cents) {}
+
+    /** What the shop's payment shows: the sum of all that has left it, and what is reserved. */
+    record Books(long gone, long reserved) {}
+
+    /** A refund that is open and not in review. {@code dueAt}: when a worker may claim it; null while it is held. */
+    record Open(String key, Instant dueAt, String waitsFor) {
+
+        boolean awaitsApproval() {
+            return new WaitsFor.Held(HoldReason.APPROVAL).word().equals(waitsFor);
+        }
+    }
+
+    /** An accepted refund. {@code lastEvent}: the type of its newest event; null if it has none. */
+    record Stored(RefundState state, String lastEvent) {}
+
+    /**
+     * The look-up of outflow {@code id}, or a read of {@code payment} if that is not null.
+     *
+     * @param followsHint whether something is in doubt until it is made
+     */
+    record LookUp(long id, String payment, Instant dueAt, boolean followsHint) {}
+
+    /**
+     * The work that waits.
+     *
+     * @param refunds the oldest first
+     * @param cases the reviews and cases, without their proposals
+     * @param disputed the payments that take no refund because of a dispute
+     * @param unchecked the payments with a report that the product has yet to confirm or refute
+     * @param taken by payment, all that is reserved or has left
+     */
+    record Plan(
+            List<Open> refunds,
+            List<LookUp> lookUps,
+            List<Case> cases,
+            Set<Integer> disputed,
+            Set<Integer> unchecked,
+            Map<Integer, Long> taken,
+            Map<String, Stored> stored) {
+
+        boolean isIn(Request request, RefundState... anyOf) {
+            return stored.containsKey(request.key)
+                    && List.of(anyOf).contains(stored.get(request.key).state());
+        }
+
+        boolean isOpen(Request request) {
+            return isIn(request, RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW);
+        }
+
+        boolean waitsForWorkers(Request request) {
+            return refunds.stream().anyMatch(open -> open.key().equals(request.key) && !open.awaitsApproval());
+        }
+
+        Optional<Instant> nextWork() {
+            return Stream.concat(
+                            refunds.stream().map(Open::dueAt), lookUps.stream().map(LookUp::dueAt))
+                    .filter(Objects::nonNull)
+                    .min(Comparator.naturalOrder());
+        }
+    }
+
+    final Stage stage;
+    final Truth truth;
+    final Story story;
+    final Api api;
+    final Transactions transactions;
+    final ProviderGateway gateway;
+    final BatchRunner batchRunner;
+
+    private final Stage.Adapter adapter;
+    private final RefundRequests requests;
+    private final Payments payments;
+    private final EvidenceInbox inbox;
+    private final Claims claims;
+    private final ProviderCall call;
+    private final FencedWrites writes;
+    private final OutflowCalls outside;
+    private final PaymentReader reader;
+    private final Holds holds;
+
+    /** Another instance's, so that the workers need no lease by the real clock. */
+    private final FailoverMonitor watch;
+
+    private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
+    private Map<Long, RefundStatus> seenAtBackUp;
+    private Plan plan;
+    private long plannedAsOf = -1;
+    private long eventsAsOf = -1;
+    private long lastEvent;
+
+    Product(Stage stage, Story story, Truth truth, Wire wire) {
+        this.stage = stage;
+        this.truth = truth;
+        this.story = story;
+        api = story.brand().api;
+        adapter = stage.adapter(story);
+        ProviderContract contract = story.contract();
+        DataSource database = stage.emptyDatabase(() -> truth.now);
+        transactions = new Transactions(database);
+        gateway = overNetwork(adapter.gateway(), contract, wire);
+        Providers providers = new Providers(Map.of(PROVIDER, gateway));
+        payments = new Payments(transactions);
+        // The read quota waits by the real clock.
+        ProviderContract unlimited = contract.with(new ProviderContract.HttpLimits(LEASE, LEASE, 1e6));
+        RefundIntake intake = StoreFixture.intake(transactions, any -> contract, LIMITS, THRESHOLDS);
+        Registrations registrations = new Registrations(
+                transactions, new Providers(Map.of(PROVIDER, overNetwork(adapter.gateway(), unlimited, null))));
+        requests = new RefundRequests(intake, payments, registrations);
+        // The simulated providers show no merchant's balance, so the preview gets no provider to ask for one.
+        batchRunner = new BatchRunner(
+                transactions,
+                intake,
+                new BatchProviders(
+                        new PaymentPreviews(registrations, Runnable::run),
+                        new Providers(Map.of()),
+                        new ProviderControls(transactions)),
+                Duration.ZERO);
+        inbox = new EvidenceInbox(transactions);
+        reader = new PaymentReader(providers, inbox);
+        Duration lease = providers.claimDuration(PROVIDER, LEASE);
+        claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
+        FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
+        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
+        writes = new FencedWrites(transactions, "worker", any -> contract);
+        outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
+        holds = new Holds(transactions);
+        watch = new FailoverMonitor(new Transactions(database), new InMemoryBindingStore(), WATCH);
+    }
+
+    // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
+    // A registration has no wire, because the product keeps what it reads only if it accepts the registration.
+    private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
+        return (ProviderGateway) Proxy.newProxyInstance(
+                Product.class.getClassLoader(), new Class<?>[] {ProviderGateway.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("contract")) {
+                        return contract;
+                    }
+                    if (method.getName().equals("send")) {
+                        SendRequest send = (SendRequest) arguments[0];
+                        wire.sendLeaves(send.key().operationKey().value(), send.providerPaymentId());
+                    }
+                    Object result;
+                    try {
+                        result = method.invoke(real, arguments);
+                    } catch (InvocationTargetException thrown) {
+                        throw thrown.getCause();
+                    }
+                    if (wire != null && result instanceof ProviderGateway.PaymentResult) {
+                        tick();
+                        wire.readReturns();
+                    }
+                    if (result instanceof ProviderResult) {
+                        tick();
+                        return wire.replyArrives()
+                                ? result
+                                : new ProviderResult(new ProviderOutcome.Unknown("read_timeout"), null);
+                    }
+                    return result;
+                });
+    }
+
+    /** Called before each change, so that the order of changes shows in their times. */
+    final void tick() {
+        truth.now = truth.now.plusMillis(1);
+    }
+
+    final String account() {
+        return adapter.gateway().account();
+    }
+
+    /** Returns the refusal's message; null if there is none. */
+    String register(Asker asker, Registration registration) {
+        tick();
+        boolean inKronur = truth.currencyMisstated && asker != Asker.STRANGER;
+        return refusal(requests.registrations().register(request(asker, registration, inKronur)));
+    }
+
+    /** As {@link #register}, for the shop. */
+    String correct(Registration right) {
+        tick();
+        return refusal(requests.registrations().correct(request(Asker.SHOP, right, false)));
+    }
+
+    private static String refusal(RegisterAnswer answer) {
+        return answer instanceof RegisterAnswer.Refused refused ? refused.message() : null;
+    }
+
+    private ValidPaymentRequest request(Asker asker, Registration given, boolean inKronur) {
+        return new ValidPaymentRequest(
+                caller(asker),
+                given.payment() == null ? given.providersId() : paymentId(given.payment()),
+                new ValidPaymentRequest.ProviderRef(
+                        PROVIDER,
+                        null,
+                        given.providersId(),
+                        story.hasSellers() ? story.seller(api.paymentIn(given.providersId())) : null),
+                given.cents() == null ? null : money(inKronur, given.cents()),
+                given.history());
+    }
+
+    /** Empty if the shop has not registered the payment. */
+    Optional<Long> refundable(int payment) {
+        return payments.find(SHOP, paymentId(payment)).map(Payments.StoredPayment::refundableMinor);
+    }
+
+    /** {@code operator} is null if the caller asks, and {@code carried} if the request does not carry its payment. */
+    Acceptance ask(Request request, String operator, Registration carried) {
+        tick();
+        ValidPaymentRequest payment = carried == null ? null : request(request.asker, carried, request.inKronur);
+        var asked = new ValidRefundRequest(
+                key(request),
+                payment == null ? paymentId(request.payment()) : payment.paymentId(),
+                money(request.inKronur, request.isForAll ? 0 : request.cents),
+                ValidRefundRequest.Extras.NONE,
+                payment,
+                request.isForAll,
+                seenBalance(request));
+        return switch (requests.accept(asked, operator)) {
+            case AcceptAnswer.Refused refused ->
+                switch (refused.code()) {
+                    case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
+                    case EXCEEDS_REFUNDABLE -> Acceptance.TOO_LARGE;
+                    case BALANCE_CHANGED -> Acceptance.BALANCE_CHANGED;
+                    default -> Acceptance.REFUSED;
+                };
+            case AcceptAnswer.Conflict conflict -> throw new IllegalStateException("a key has changed its meaning");
+            default -> Acceptance.ACCEPTED;
+        };
+    }
+
+    /** Null if the request names none. */
+    Long seenBalance(Request request) {
+        return request.seenCents;
+    }
+
+    /** The amount of an accepted refund. */
+    long centsOf(Request request) {
+        String query = "SELECT amount_minor FROM refund_jobs WHERE operation_key = '" + request.key + "'";
+        return stage.observe(query, row -> row.getLong(1)).getFirst();
+    }
+
+    PaymentRead read(PaymentQuery query) {
+        return reader.readBeforePaying(query);
+    }
+
+    Cancellation cancel(Request request) {
+        tick();
+        return switch (new Cancellations(transactions).cancel(key(request))) {
+            case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
+            case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
+            default -> Cancellation.TOO_LATE;
+        };
+    }
+
+    /** The shop sets or clears its mark. */
+    void markDisputed(int payment, boolean disputed) {
+        tick();
+        new DisputeInbox(transactions).setDisputed(SHOP, paymentId(payment), disputed);
+    }
+
+    /** The events since the last call that end a refund, in the order of their delivery. */
+    List<Event> events() {
+        if (eventsAsOf == stage.transactions()) {
+            return List.of();
+        }
+        eventsAsOf = stage.transactions();
+        return stage.observe(EVENTS, this::event, lastEvent).stream()
+                .filter(event -> event.heard() != null)
+                .toList();
+    }
+
+    private Event event(ResultSet row) throws SQLException {
+        lastEvent = row.getLong(1);
+        Heard heard = switch (row.getString(2)) {
+            case "refund.succeeded" -> Heard.SUCCEEDED;
+            case "refund.failed" -> Heard.FAILED;
+            case "refund.returned" -> Heard.RETURNED;
+            case "refund.cancelled" -> Heard.CANCELLED;
+            case "refund.paid_another_way" -> Heard.PAID_ANOTHER_WAY;
+            default -> null;
+        };
+        Json refund = Json.parse(row.getString(3));
+        return new Event(
+                refund.string("operation_key"), heard, Objects.requireNonNullElse(refund.number("moved_minor"), 0L));
+    }
+
+    /** The ids of the outside money that the shop's events have announced, and have not taken back. */
+    Set<String> announcedOutsideMoney() {
+        Set<String> ids = new HashSet<>();
+        stage.observe(
+                "SELECT type, payload FROM outbox_events WHERE type LIKE 'outside.%' ORDER BY id",
+                row -> {
+                    String id = Json.parse(row.getString(2)).string("reference");
+                    return row.getString(1).equals("outside.booked") ? ids.add(id) : ids.remove(id);
+                });
+        return ids;
+    }
+
+    /** Whether the refund is shown as paid or as open; null if it is neither. */
+    Heard read(Request request) {
+        String query = "SELECT state FROM refund_jobs WHERE operation_key = '" + request.key + "'";
+        RefundState state =
+                RefundState.of(stage.observe(query, row -> row.getString(1)).getFirst());
+        return state == RefundState.SUCCEEDED ? Heard.SUCCEEDED : state.isClosed() ? null : Heard.ACCEPTED;
+    }
+
+    /** The batch of the refund with this key; null if there is no such refund, and zero for a single one. */
+    Long batchOf(String key) {
+        String query = "SELECT batch_id FROM refund_jobs WHERE operation_key = '" + key + "'";
+        return stage.observe(query, row -> row.getLong(1)).stream().findFirst().orElse(null);
+    }
+
+    Books books(int payment) {
+        return payments.find(SHOP, paymentId(payment))
+                .map(stored -> new Books(stored.refundedMinor() + stored.outsideMinor(), stored.reservedMinor()))
+                .orElse(new Books(0, 0));
+    }
+
+    void webhook(Api.Message message) {
+        tick();
+        Map<String, List<String>> headers = new HashMap<>();
+        message.headers().forEach((name, value) -> headers.put(name, List.of(value)));
+        store(adapter.webhooks().read(headers, message.body().getBytes(UTF_8)));
+    }
+
+    private void store(WebhookMessage message) {
+        var source = Origin.ofWebhooks(PROVIDER, account(), gateway.contract());
+        switch (message) {
+            case WebhookMessage.Unverifiable unverifiable -> throw new IllegalStateException(unverifiable.why());
+            case WebhookMessage.Batch batch -> batch.messages().forEach(this::store);
+            case WebhookMessage.OfSeller ofSeller -> store(inbox.unwrap(source, ofSeller));
+            case WebhookMessage.Authentic authentic -> inbox.store(source, authentic.event());
+            case WebhookMessage.Disputed disputed -> inbox.store(source, disputed.dispute());
+            case WebhookMessage.Hinted hinted -> inbox.store(source, hinted.hint());
+            case WebhookMessage.Uncollected uncollected -> inbox.storeUncollected(source, uncollected);
+            case WebhookMessage.Collected collected -> inbox.reverseUncollected(source, collected);
+            case WebhookMessage.CaptureChanged changed ->
+                inbox.wakeRefundsAwaitingCapture(source, changed.providerPaymentIds());
+            case WebhookMessage.Rejected rejected -> {}
+            case WebhookMessage.Ignored ignored -> {}
+        }
+    }
+
+    /** What the background work has planned, in one statement, because the simulator asks after every step. */
+    Plan plan() {
+        if (plannedAsOf != stage.transactions()) {
+            plannedAsOf = stage.transactions();
+            plan = new Plan(
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new ArrayList<>(),
+                    new HashSet<>(),
+                    new HashSet<>(),
+                    new HashMap<>(),
+                    new HashMap<>());
+            stage.observe(PLAN, Row::of).stream()
+                    .sorted(Comparator.comparing(Row::id))
+                    .forEach(this::addToPlan);
+        }
+        return plan;
+    }
+
+    private void addToPlan(Row row) {
+        switch (row.kind()) {
+            case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
+            case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
+            case "unchecked" ->
+                plan.unchecked()
+                        .addAll(row.payment() == null ? truth.paymentsInUse() : List.of(payment(row.payment())));
+            case "payment" -> addPaymentToPlan(row);
+            default -> {
+                RefundState state = RefundState.of(row.state());
+                plan.stored().put(row.key(), new Stored(state, row.lastEvent()));
+                if (!row.flag()) {
+                    requireThatItsWorkflowKnows(row.id(), state);
+                }
+                if (state == RefundState.MANUAL_REVIEW) {
+                    plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
+                } else if (!state.isClosed()) {
+                    plan.refunds().add(new Open(row.key(), row.at(), row.reason()));
+                }
+            }
+        }
+    }
+
+    private void addPaymentToPlan(Row row) {
+        int payment = payment(row.payment());
+        plan.taken().put(payment, row.id());
+        if (row.at() != null) {
+            plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state())));
+        }
+        if (row.state() != null) {
+            plan.unchecked().add(payment);
+        }
+        if (row.flag()) {
+            plan.disputed().add(payment);
+        }
+    }
+
+    /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
+    private void requireThatItsWorkflowKnows(long job, RefundState state) {
+        RefundStatus seen = seenByWorkflows.get(job);
+        if (seen == null || seen.dueIn() != null || seen.state() != state) {
+            throw new IllegalStateException(
+                    "refund %d is %s and not queued, but its workflow last saw %s".formatted(job, state, seen));
+        }
+    }
+
+    private void workflowSees(RefundStatus refund) {
+        if (refund != null) {
+            seenByWorkflows.put(refund.jobId(), refund);
+        }
+    }
+
+    /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
+    boolean work(Request request, Consumer<String> reached) {
+        tick();
+        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID(), null);
+        workflowSees(claim.refund());
+        if (claim.fence() == null) {
+            return false;
+        }
+        reached.accept("after_claim");
+        call(claim);
+        reached.accept("before_write");
+        workflowSees(writes.write(claim.fence()).refund());
+        return true;
+    }
+
+    void call(ClaimAnswer claim) {
+        WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
+    }
+
+    void lookUp(LookUp due) {
+        tick();
+        if (due.payment() == null) {
+            outside.lookUp(PROVIDER, due.id());
+        } else {
+            outside.readPaymentIfDueAndGetPause(PROVIDER, SHOP.value(), due.payment());
+        }
+    }
+
+    /** The background work that is done from time to time. */
+    void sweep() {
+        tick();
+        if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
+            holds.reevaluateAfterFailover(100);
+        }
+
+        new OrphanMatcher(transactions).matchNext(100);
+    }
+
+    /** An approver reports a top-up, and the sweep releases what has waited for one. */
+    void reportTopUp() {
+        tick();
+        new ProviderControls(transactions)
+                .reportTopUp(PROVIDER, new ProviderControl.AuditInfo(Desk.SECOND, "the seller has paid in"));
+        tick();
+        new LowBalances(transactions).releaseToppedUp(100);
+    }
+
+    /** From now on the replica gets no commit. */
+    void stopReplica() {
+        tick();
+        watch.check();
+        stage.backUp();
+        seenAtBackUp = new HashMap<>(seenByWorkflows);
+    }
+
+    /** Promotes the replica, and adopts it as the runbook says. */
+    void failOver() {
+        tick();
+        stage.restore();
+        stage.asOwner("UPDATE database_identity SET server = 'the old primary', server_group = NULL");
+        seenByWorkflows = seenAtBackUp;
+        watch.check();
+        if (watch.adopt(new ProviderControl.AuditInfo(Desk.SECOND, "failover"), true)
+                != FailoverMonitor.State.UNADOPTED) {
+            throw new IllegalStateException("the product has not noticed the failover");
+        }
+    }
+
+    /** How the stored sums and cases differ from those of a recount. */
+    List<String> audit() {
+        return new ConsistencyCheck(transactions)
+                .findInconsistencies().stream().map(Object::toString).toList();
+    }
+
+    static RefundKey key(Request request) {
+        return new RefundKey(caller(request.asker), new OperationKey(request.key));
+    }
+
+    static String paymentId(int payment) {
+        return PAYMENT + payment;
+    }
+
+    static int payment(String paymentId) {
+        return Integer.parseInt(paymentId.substring(PAYMENT.length()));
+    }
+
+    private static Caller caller(Asker asker) {
+        return asker == Asker.STRANGER ? STRANGER : SHOP;
+    }
+
+    // The shop that misstates the currency writes 30 krónur for 30 euros.
+    private Money money(boolean inKronur, long cents) {
+        return inKronur ? new Money(cents / 100, "ISK") : new Money(cents, CURRENCY);
+    }
+
+    private static Map<String, Long> inEachCurrency(long minor) {
+        return Map.of(CURRENCY, minor, "ISK", minor);
+    }
+}

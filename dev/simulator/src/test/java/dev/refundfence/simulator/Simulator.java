@@ -1,0 +1,123 @@
+package dev.refundfence.simulator;
+
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.contracts.Archetype;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Makes stories from seeds, plays them, and shrinks those that break an invariant. For one thread. */
+final class Simulator implements AutoCloseable {
+
+    /** The stories of this seed and all higher ones have batches. */
+    static final long FIRST_BATCH_SEED = 1_000_000_000_000_000L;
+    /** The stories of this seed and all higher ones have sellers too. */
+    static final long FIRST_SELLER_SEED = 2 * FIRST_BATCH_SEED;
+
+    private static final String ARCHETYPE = "archetype";
+
+    /** A repeated one is likelier. */
+    private static final List<String> PROVIDERS =
+            List.of("stripe", "stripe", "stripe", "adyen", "adyen", "adyen", "paypal", "mollie", ARCHETYPE);
+
+    private final Stage stage = new Stage();
+    private final Play.Wiring wiring;
+
+    Simulator(Play.Wiring wiring) {
+        this.wiring = wiring;
+    }
+
+    /** Does the work for each item, on as many simulators as {@code simulator.threads} says. The results are in the items' order. */
+    static <T, R> List<R> forEach(List<T> items, BiFunction<Simulator, T, R> work) {
+        List<R> results = Collections.synchronizedList(new ArrayList<>(Collections.nCopies(items.size(), null)));
+        AtomicInteger next = new AtomicInteger();
+        Together.run(Collections.nCopies(Integer.getInteger("simulator.threads", 2), () -> {
+            try (Simulator simulator = new Simulator(Product::new)) {
+                for (int i = next.getAndIncrement(); i < items.size(); i = next.getAndIncrement()) {
+                    results.set(i, work.apply(simulator, items.get(i)));
+                }
+            }
+            return results;
+        }));
+        return results;
+    }
+
+    Result play(Story story) {
+        Iterator<Move> moves = story.moves().iterator();
+        return new Play(stage, wiring, story, played -> moves.hasNext() ? moves.next() : null).play();
+    }
+
+    /**
+     * The seed alone decides which moves are tried, so two products play the same story until they behave differently. The shop of a
+     * negative seed has a past.
+     */
+    Result play(long seed) {
+        Random random = random(seed);
+        String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
+        String drawn =
+                PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
+        Story story = new Story(
+                seed >= FIRST_SELLER_SEED ? Story.WITH_SELLERS : System.getProperty("simulator.provider", drawn),
+                List.of());
+        Theme.Family family = seed < 0
+                ? Theme.Family.WITH_PAST
+                : seed < FIRST_BATCH_SEED
+                        ? Theme.Family.PLAIN
+                        : seed < FIRST_SELLER_SEED ? Theme.Family.WITH_BATCHES : Theme.Family.WITH_SELLERS;
+        Theme theme = Theme.any(story.provider(), family, random);
+        // Most doubts are about equal amounts.
+        String amount = random.nextInt(3) == 0 ? "30" : null;
+        List<Move> opening = theme.opening(random, amount);
+        int length = opening.isEmpty() ? 4 + random.nextInt(7) : opening.size() + random.nextInt(5);
+        Iterator<Move> moves = Stream.concat(opening.stream(), theme.tries(random, amount).stream())
+                .iterator();
+        return new Play(stage, wiring, story, played -> played < length && moves.hasNext() ? moves.next() : null)
+                .play();
+    }
+
+    /** The first numbers of neighbouring seeds are alike unless the seed is spread. */
+    static Random random(long seed) {
+        return new Random(seed * 0x9E3779B97F4A7C15L);
+    }
+
+    /** A story with that symptom from which no move can be taken, and in which none can be made plainer. */
+    Result shrink(Result failure, String symptom) {
+        for (Story smaller : smaller(failure.story())) {
+            Result result = play(smaller);
+            if (result.symptoms().contains(symptom)) {
+                return shrink(result, symptom);
+            }
+        }
+        return failure;
+    }
+
+    private static List<Story> smaller(Story story) {
+        List<Move> moves = story.moves();
+        List<Story> smaller = new ArrayList<>();
+        for (int i = moves.size() - 1; i >= 0; i--) {
+            List<Move> rest = new ArrayList<>(moves);
+            rest.remove(i);
+            smaller.add(story.with(rest));
+        }
+        smaller.add(story.with(
+                moves.stream().map(move -> new Move(move.kind(), move.how(), 0)).toList()));
+        for (int i = 0; i < moves.size(); i++) {
+            Move move = moves.get(i);
+            List<Move> plainer = new ArrayList<>(moves);
+            plainer.set(i, new Move(move.kind(), move.kind().options().getFirst(), move.which()));
+            smaller.add(story.with(plainer));
+        }
+        return smaller.stream().filter(other -> !other.equals(story)).distinct().toList();
+    }
+
+    @Override
+    public void close() {
+        stage.close();
+    }
+}

@@ -1,2 +1,0 @@
-/** Plays random stories of one payment against the real store, and judges them by its own truth (docs/how-to/test.md). */
-package dev.refundfence.engine.simulator;
