@@ -97,7 +97,7 @@
     <large.module.forks>2</large.module.forks>
     <!-- Each fork starts an application with its servers, which is not worth it for the ordinary suite's few end-to-end tests. -->
     <end.to.end.forks>1</end.to.end.forks>
-    <!-- The ordinary suite. The profiles slow and long choose the other tiers: see docs/how-to/test.md. -->
+    <!-- The ordinary suite. The profiles slow and long choose the other suites: see docs/how-to/test.md. -->
     <excludedGroups>slow,long</excludedGroups>
     <!-- What the tests print goes to target/surefire-reports and target/failsafe-reports. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

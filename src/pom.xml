@@ -234,7 +234,7 @@
     </plugins>
   </build>
 
-  <!-- The two tiers that have browser tests. -->
+  <!-- The two suites that have browser tests. -->
   <profiles>
     <profile>
       <id>slow</id>

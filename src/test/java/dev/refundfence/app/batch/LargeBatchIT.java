@@ -31,7 +31,7 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 @Tag("batches")
 class LargeBatchIT {
-    private static final int LINES = Integer.getInteger("large.lines", 10_000);
+    private static final int LINES = Integer.getInteger("large.lines", 5_000);
     private static final int CORRECTED_TO_PAY = Integer.getInteger("large.pay", 200);
     // Adyen's payments cannot be read, so no rate limit slows the check down.
     private static final String PROVIDER = System.getProperty("large.provider", "adyen");

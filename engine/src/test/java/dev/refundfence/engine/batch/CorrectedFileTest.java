@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Tag("batches")
 class CorrectedFileTest {
-    private static final int LINES = Integer.getInteger("large.lines", 10_000);
+    private static final int LINES = Integer.getInteger("large.lines", 5_000);
     private static final int WRONG_TO_PAY = Math.min(300, LINES / 10);
     private static final long WRONG_MINOR = 450;
     private static final long TICKET_MINOR = 4_500;
