@@ -57,8 +57,12 @@ class RowWritersTest {
                 .map(module -> module.group(1))
                 .toList();
         for (String module : modules) {
-            try (Stream<Path> all =
-                    Files.walk(HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main"))) {
+            Path main = HOME.resolve(module.equals("src") ? "src/main" : module + "/src/main");
+            // The simulator's module has only tests.
+            if (!Files.exists(main)) {
+                continue;
+            }
+            try (Stream<Path> all = Files.walk(main)) {
                 all.filter(file -> file.toString().endsWith(".java"))
                         // The benchmark's other contenders have tables of their own.
                         .filter(file -> !file.getParent().endsWith("benchmark"))
