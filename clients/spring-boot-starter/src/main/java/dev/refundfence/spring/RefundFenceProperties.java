@@ -61,7 +61,7 @@ record RefundFenceProperties(
      *     the feed of outcomes.
      * @param retention How long the row of a delivered payment, or of a succeeded refund that is no longer watched, is kept.
      *     The rows of other refunds are never deleted.
-     * @param createTable Whether the table {@code refund_outbox} is created at start-up if it is missing.
+     * @param createTable Whether the table {@code refund_outbox} is created at startup if it is missing.
      */
     record OutboxSettings(
             @DefaultValue("4") int threads,
