@@ -174,8 +174,13 @@
                     </forcedType>
                     <forcedType>
                       <includeExpression>review_resolutions\.resolution</includeExpression>
-                      <userType>dev.refundfence.engine.types.ProposalKind</userType>
-                      <converter>org.jooq.Converter.ofNullable(String.class, ProposalKind.class, ProposalKind::of, ProposalKind::word)</converter>
+                      <userType>dev.refundfence.engine.types.Resolution</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(Resolution.class)</converter>
+                    </forcedType>
+                    <forcedType>
+                      <includeExpression>recovery_state\.cause</includeExpression>
+                      <userType>dev.refundfence.engine.types.RecoveryCause</userType>
+                      <converter>new dev.refundfence.engine.schema.WordConverter&lt;>(RecoveryCause.class)</converter>
                     </forcedType>
                     <!-- MariaDB has no JSON type to cast to; as text both servers take it. -->
                     <forcedType>

@@ -7,13 +7,13 @@ GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, s
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
     lane, wake_at, permits, provider_key, key_renewed_after_attempt, waits_for, waiting_since,
-    not_before, doubt_cleared_epoch, cancel_requested, without_reversal, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
+    not_before, without_reversal, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.metadata_index TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.payment_aliases TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
-    totals, needs_approval, digest, approved_by, started_at, epoch, on_trial, changed_by, changed_at, ended_at,
+    totals, needs_approval, digest, approved_by, started_at, on_trial, changed_by, changed_at, ended_at,
     unhandled_lines, check_retry_at, pays_repeats, source_line, recount_line, recount_unpaid, counted_failures, handled_at), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
@@ -31,12 +31,8 @@ GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_id_shown_to_approver) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_identity TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.lost_periods TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.closed_webhook_gaps TO ${accounts};
+GRANT SELECT, INSERT, UPDATE ON `${schema}`.recovery_state TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.commit_counters TO ${accounts};
-GRANT SELECT, INSERT, UPDATE ON `${schema}`.database_seal TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.request_nonces TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.daily_totals_alone TO ${accounts};

@@ -92,10 +92,6 @@ CREATE TABLE refund_jobs (
     sent_request       MEDIUMTEXT   NULL,
     -- The last attempt under an earlier provider key; 0 if the key was never replaced.
     key_renewed_after_attempt BIGINT       NOT NULL DEFAULT 0,
-    -- The newest failover (database_identity.epoch) that is known not to have lost a send of this refund.
-    doubt_cleared_epoch BIGINT       NOT NULL DEFAULT 0,
-    -- A cancel came while a failover may have lost a send. The refund is not sent, and is closed once no send is found.
-    cancel_requested   BOOLEAN      NOT NULL DEFAULT FALSE,
     -- Operators have decided that the refund takes nothing back from the payment's seller.
     without_reversal   BOOLEAN      NOT NULL DEFAULT FALSE,
     provider_refund_id VARCHAR(255) NULL,
@@ -454,8 +450,6 @@ CREATE TABLE batches (
     started_at      DATETIME(6)  NULL,
     -- False if the batch was started with the choice to skip the lines that look repeated.
     pays_repeats    BOOLEAN      NOT NULL DEFAULT TRUE,
-    -- The epoch of database_identity at the start, or at an operator's last resume. A later loss of commits stops the batch.
-    epoch           BIGINT       NOT NULL DEFAULT 0,
     -- A batch starts on trial: its first ten refunds are sent, and it pauses if six of them fail for one cause.
     on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
 
@@ -711,10 +705,8 @@ CREATE INDEX ix_settlement_explanations_content ON settlement_explanations (cont
 -- proposes its own 'send'. That proposal waits as 'requested', not as 'waiting', because it does not lapse.
 CREATE TABLE review_resolutions (
     id                 BIGINT        NOT NULL AUTO_INCREMENT,
-    -- The payment, or else the provider whose webhook gap it accepts.
-    caller             VARCHAR(64)   NULL,
-    payment_id         VARCHAR(128)  NULL,
-    provider           VARCHAR(32)   NULL,
+    caller             VARCHAR(64)   NOT NULL,
+    payment_id         VARCHAR(128)  NOT NULL,
     -- The refund and its attempt at the time; null for a decision about the payment.
     job_id             BIGINT        NULL,
     attempt            BIGINT        NULL,
@@ -726,7 +718,7 @@ CREATE TABLE review_resolutions (
     resolution         VARCHAR(32)   NOT NULL,
     -- What it does to the money, in the words that an approval repeats.
     effect             VARCHAR(500)  NOT NULL,
-    -- The same as values (MoneyEffect); null for 'send' and for a webhook gap.
+    -- The same as values (MoneyEffect); null for 'send'.
     effect_kind        VARCHAR(16)   NULL,
     effect_minor       BIGINT        NULL,
     effect_currency    CHAR(3)       NULL,
@@ -750,7 +742,6 @@ CREATE TABLE review_resolutions (
     newest_id_shown_to_approver BIGINT        NULL,
     content_since      DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
-    CONSTRAINT ck_review_resolutions_subject CHECK ((provider IS NULL) = (caller IS NOT NULL AND payment_id IS NOT NULL)),
     CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),
     CONSTRAINT ck_review_resolutions_four_eyes CHECK (approved_by IS NULL OR approved_by <> proposed_by),
     CONSTRAINT ck_review_resolutions_moved CHECK (moved_minor IS NULL OR moved_minor > 0)
@@ -966,7 +957,7 @@ CREATE TABLE daily_totals (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 
--- Database identity and failover ------------------------------------------------------------------------------------
+-- Database identity and recovery ------------------------------------------------------------------------------------
 
 -- One row, which distinguishes this database from all others that use the same Temporal server.
 CREATE TABLE database_id (
@@ -977,100 +968,30 @@ CREATE TABLE database_id (
 INSERT INTO database_id VALUES (UUID());
 /* [jooq ignore stop] */
 
--- One row: the server that these tables live on, and what they may have lost (docs/explanation/failover.md).
-CREATE TABLE database_identity (
-    id              INT          NOT NULL,
-    server          VARCHAR(64)  NOT NULL,
-    -- The replication group of that server, as it was last bootstrapped; null if there is none, or it cannot be read.
-    server_group    VARCHAR(128) NULL,
-    -- How often an operator has adopted the database, that is accepted it although it may have lost commits.
-    epoch           BIGINT       NOT NULL DEFAULT 0,
-    -- Whether commits may have been lost since the last adoption. Nothing is sent meanwhile.
-    unadopted       BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- A period without heartbeats. Set only while that gap is the sole reason for unadopted: an operator may then confirm
-    -- that the database was not restored, instead of adopting it.
-    heartbeat_gap_from DATETIME(6)  NULL,
-    heartbeat_gap_until DATETIME(6)  NULL,
-    -- The newest heartbeats.checked_at before that gap. It becomes lost_from if the database is adopted.
-    checked_until   DATETIME(6)  NULL,
-    -- No lost send began before lost_from (null if no heartbeat has survived), or after lost_until.
-    lost_from       DATETIME(6)  NULL,
-    lost_until      DATETIME(6)  NULL,
-    -- A refund that was accepted before cancels_lost_until may have lost a cancel or an operator's decision.
-    -- A refund that was accepted before doubt_until may have been sent already, by a send whose record is lost.
-    cancels_lost_until DATETIME(6)  NULL,
-    doubt_until     DATETIME(6)  NULL,
-    -- The epoch in which lost_from was set. lost_from covers the losses of all later adoptions.
-    epoch_before_loss BIGINT NOT NULL DEFAULT 0,
-    -- When an instance found the tables on another server. Set only while that is the sole reason for unadopted, so while
-    -- every instance may still find all its commits there.
-    server_changed_at DATETIME(6) NULL,
-    -- How often the tables have moved to another server without a loss. Temporal has the count too, which stops an old primary.
-    moves           BIGINT       NOT NULL DEFAULT 0,
-    CONSTRAINT pk_database_identity PRIMARY KEY (id),
-    CONSTRAINT ck_database_identity_one_row CHECK (id = 1)
+-- One row: the server that these tables are on, and whether recovery mode is on (docs/how-to/restore.md).
+CREATE TABLE recovery_state (
+    id                INT          NOT NULL,
+    -- Null until the first instance starts.
+    server            VARCHAR(64)  NULL,
+    -- The replication group of that server; null if there is none, or if its elections may lose commits.
+    server_group      VARCHAR(128) NULL,
+    -- Why recovery mode is on (RecoveryCause); null while it is off.
+    cause             VARCHAR(32)  NULL,
+    detail            VARCHAR(500) NULL,
+    -- When recovery mode was last turned on or off.
+    changed_at        DATETIME(6)  NULL,
+    -- When an approver last declared that data may be lost.
+    last_data_loss_at DATETIME(6)  NULL,
+    CONSTRAINT pk_recovery_state PRIMARY KEY (id),
+    CONSTRAINT ck_recovery_state_one_row CHECK (id = 1)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
+/* [jooq ignore start] */
+INSERT INTO recovery_state (id) VALUES (1);
+/* [jooq ignore stop] */
 
--- lost_from and lost_until of database_identity at each adoption. That row keeps only the latest period, but a refund whose
--- records were all lost can be mistaken for a dashboard refund years later. Append-only.
-CREATE TABLE lost_periods (
-    epoch      BIGINT      NOT NULL,
-    lost_from  DATETIME(6) NULL,
-    lost_until DATETIME(6) NOT NULL,
-    CONSTRAINT pk_lost_periods PRIMARY KEY (epoch)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
--- Each adoption opens a gap in every provider's webhooks (WebhookGaps). A provider without a row has closed none.
-CREATE TABLE closed_webhook_gaps (
-    provider          VARCHAR(32) NOT NULL,
-    -- The newest epoch of database_identity whose gap two operators have accepted.
-    closed_epoch      BIGINT      NOT NULL DEFAULT 0,
-    -- When they accepted it; null while no gap has been closed.
-    closed_at         DATETIME(6) NULL,
-    CONSTRAINT pk_closed_webhook_gaps PRIMARY KEY (provider)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
--- One row for each start of the application. Only that process raises its beat, so a lower one proves that commits were lost.
+-- A counter for each instance, which it increments every few seconds. If it has gone back, the database has lost commits.
 CREATE TABLE heartbeats (
-    instance   CHAR(36)    NOT NULL,
-    beat       BIGINT      NOT NULL,
-    at         DATETIME(6) NOT NULL,
-    -- The time of its last heartbeat while Temporal was available for reads and writes; null if there was none.
-    checked_at DATETIME(6) NULL,
-    -- Whether the process is known to have ended, so that none of its commits can be newer than this row.
-    gone       BOOLEAN     NOT NULL DEFAULT FALSE,
-    -- The server on which the process last looked for its commits.
-    server     VARCHAR(64) NULL,
-    -- When another process marked this one as gone because it was silent. Null if it is running or has shut down cleanly.
-    written_off_at DATETIME(6) NULL,
-    CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
--- Detects lost commits (Witnesses). Each transaction raises a counter that no other transaction of its process is using.
--- A lower value than the process remembers proves a loss.
-CREATE TABLE commit_counters (
     instance CHAR(36) NOT NULL,
-    slot     INT      NOT NULL,
-    commits  BIGINT   NOT NULL,
-    CONSTRAINT pk_commit_counters PRIMARY KEY (instance, slot)
-) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
--- One row, which stops all writes during a planned move (Seal). Each transaction reads it under a shared lock before it commits.
-CREATE TABLE database_seal (
-    id            INT         NOT NULL,
-    -- Random. Temporal gets it while the calls in flight end, so before sealed_at is set.
-    token         CHAR(36)    NULL,
-    -- Until then no refund is claimed. A seal that is not completed by then is forgotten.
-    sealing_until DATETIME(6) NULL,
-    -- Both are null unless the database is sealed.
-    sealed_at     DATETIME(6) NULL,
-    sealed_server VARCHAR(64) NULL,
-    -- A digest of each table's highest key at the seal. A dump whose loading broke off has other keys.
-    keys_digest   CHAR(36)    NULL,
-    -- Random, and written when unsealing begins. Temporal gives the token to this value, which a reloaded backup lacks.
-    opener        CHAR(36)    NULL,
-    -- The end of the latest seal; null if there was none.
-    unsealed_at   DATETIME(6) NULL,
-    CONSTRAINT pk_database_seal PRIMARY KEY (id),
-    CONSTRAINT ck_database_seal_one_row CHECK (id = 1)
+    beat     BIGINT   NOT NULL,
+    CONSTRAINT pk_heartbeats PRIMARY KEY (instance)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

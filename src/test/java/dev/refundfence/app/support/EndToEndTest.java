@@ -60,7 +60,7 @@ public @interface EndToEndTest {
             application.getBean(UnansweredSends.class).forget();
             application
                     .getBean(Transactions.class)
-                    .writeHousekeeping(sql -> sql.execute("UPDATE provider_controls SET breaker_opened_at = NULL,"
+                    .write(sql -> sql.execute("UPDATE provider_controls SET breaker_opened_at = NULL,"
                             + " breaker_probe_at = NULL, breaker_probe_job_id = NULL, slowed_until = NULL"));
         }
 

@@ -101,7 +101,7 @@ final class RunMessages {
 
     /**
      * An update that equals the run's input reuses the input's result, but only while that is still being stored. Later, it must ask the
-     * database again: a failover may have lost the row. Null if there is no result to reuse.
+     * database again: a restore may have lost the row. Null if there is no result to reuse.
      */
     private @Nullable AcceptAnswer awaitAnswerToSameInput(RefundRequest request) {
         if (inputAcceptance == null || inputAcceptance.isCompleted() || !request.equals(input)) {

@@ -99,7 +99,7 @@ final class Delivery {
         } else if (!claim.delivered()) {
             sendRefundRequest(claim, request);
         } else if (claim.lastNotifiedOutcome() == null) {
-            // Refund Fence has lost the refund in a database failover. It may have been cancelled before that, which
+            // Refund Fence has lost the refund in a database restore. It may have been cancelled before that, which
             // the outbox would not know, so the row only records the problem, and a person decides whether to request
             // it again.
             recordProblemAndRetryLater(

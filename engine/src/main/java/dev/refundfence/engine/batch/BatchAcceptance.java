@@ -11,9 +11,7 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -51,14 +49,8 @@ import org.jspecify.annotations.Nullable;
  * under the lock of the batch's row. So no line is accepted twice, or after a pause. Used for one step, by one thread.
  *
  * @param batch the batch's row, read without a lock before the step
- * @param mayHaveRun whether a failover may have lost an earlier acceptance and send of these lines
  */
-record BatchAcceptance(
-        Transactions transactions,
-        RefundIntake intake,
-        ProviderAccess providers,
-        BatchesRecord batch,
-        boolean mayHaveRun) {
+record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
 
     // The queue must outlast the runner's pause of half a second, the dispatcher's burst, and a step of each other
     // batch.
@@ -111,8 +103,7 @@ record BatchAcceptance(
             int window = window(provider);
             next.addAll(transactions.read(sql -> {
                 List<CheckedLine> lines = CheckedLine.readWaiting(sql, batch.getId(), provider, most);
-                // The lines of a cancelled batch are accepted only to be looked up, and its queue is not served.
-                return lines.isEmpty() || batch.getState() == BatchState.CANCELLED
+                return lines.isEmpty()
                         ? lines
                         : lines.subList(
                                 0,
@@ -195,15 +186,12 @@ record BatchAcceptance(
             }
             noteRefusedLinesOfNewPayment(sql, line);
             boolean hasChanged = hasMoneyChanged(sql, line);
-            boolean isUnconfirmed = isUnconfirmedRepeat(sql, line);
-            if (isUnconfirmed && !mayHaveRun) {
+            if (isUnconfirmedRepeat(sql, line)) {
                 refuse(sql, line, LineResult.REPEAT_UNCONFIRMED, REPEAT_UNCONFIRMED_MESSAGE);
-            } else if (hasChanged && !mayHaveRun) {
+            } else if (hasChanged) {
                 refuse(sql, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
             } else if (!storeRefundOrRefusal(sql, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
-            } else if (hasChanged || isUnconfirmed) {
-                cancelUnlessPaid(sql, line);
             }
             if (row.getPause() == BatchPauseReason.DAILY_LIMIT) {
                 BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
@@ -218,8 +206,8 @@ record BatchAcceptance(
     }
 
     /**
-     * Locks the line's payment, and compares its money with what the check saw. False if the line's key is taken, because the line then
-     * pays nothing. After a failover only refunds are compared, because a new outflow may be a lost send of this batch.
+     * Locks the line's payment, and compares its money with what the check saw. False if the line's key is taken, here or at the
+     * provider, because the line then pays nothing.
      */
     private boolean hasMoneyChanged(DSLContext sql, CheckedLine line) {
         LockedPayment payment = lockPayment(sql, line);
@@ -228,24 +216,16 @@ record BatchAcceptance(
         }
         BatchVerdictsRecord checked = line.checked();
         var money = new SeenMoney(payment.allBooks(), batch.getId(), batch.getCreatedAt());
-        boolean hasChanged;
-        if (mayHaveRun) {
-            hasChanged = money.hasRefundAfter(checked.getNewestChecked());
-        } else if (checked.getSeenMoney() == null) {
-            hasChanged = money.hasChangedSince(checked.getNewestChecked());
-        } else {
-            hasChanged = !money.fingerprint().equals(checked.getSeenMoney());
-        }
-        return hasChanged && findRefund(sql, line) == null;
-    }
-
-    /** A line that a lost send may have paid cannot be set aside. Its refund is never sent, but is looked up and then cancelled. */
-    private void cancelUnlessPaid(DSLContext sql, CheckedLine line) {
-        RefundJobsRecord refund = findRefund(sql, line);
-        if (refund != null && batch.getId().equals(refund.getBatchId())) {
-            CancelRule.requestCancelIfSendMayBeLost(LockedRefund.lock(sql, refund.getId()));
-            noteRefusal(sql, line);
-        }
+        boolean hasChanged = checked.getSeenMoney() == null
+                ? money.hasChangedSince(checked.getNewestChecked())
+                : !money.fingerprint().equals(checked.getSeenMoney());
+        return hasChanged
+                && findRefund(sql, line) == null
+                && intake.findAlreadySentMinor(
+                                sql,
+                                payment.row(),
+                                toRefundRequest(line).request().key())
+                        == null;
     }
 
     private @Nullable RefundJobsRecord findRefund(DSLContext sql, CheckedLine line) {
@@ -382,12 +362,7 @@ record BatchAcceptance(
 
     private RefundIntake.BatchTerms batchTerms() {
         return new RefundIntake.BatchTerms(
-                batch.getId(),
-                batch.getCreatedAt(),
-                batch.getUploadedBy(),
-                batch.getApprovedBy() != null,
-                mayHaveRun,
-                batch.getState() == BatchState.CANCELLED);
+                batch.getId(), batch.getCreatedAt(), batch.getUploadedBy(), batch.getApprovedBy() != null);
     }
 
     private RefundIntake.BatchRequest toRefundRequest(CheckedLine line) {

@@ -225,7 +225,7 @@ final class BatchCheck {
         Duration waited = Duration.between(movedAt(), transactions.read(DatabaseClock::read));
         Duration pause = Duration.ofMillis(
                 Math.clamp(waited.toMillis(), MIN_RETRY_PAUSE.toMillis(), RETRY_UNREADABLE_FOR.toMillis()));
-        transactions.writeHousekeeping(sql -> sql.update(BATCHES)
+        transactions.write(sql -> sql.update(BATCHES)
                 .set(BATCHES.NOTE, note)
                 .set(BATCHES.CHECK_RETRY_AT, DatabaseClock.nowPlus(pause))
                 .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
@@ -490,7 +490,7 @@ final class BatchCheck {
         List<BatchReports.Total> sums = totals.values().stream()
                 .map(total -> isComplete ? withBalanceAndSendingTime(total, verdicts) : total)
                 .toList();
-        return transactions.writeHousekeeping(sql -> {
+        return transactions.write(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
             if (row.getState() != BatchState.CHECKING || !row.getCheckedLines().equals(batch.getCheckedLines())) {
                 return false;

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
-import static dev.refundfence.engine.schema.Tables.DATABASE_SEAL;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -142,11 +141,10 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
     /** Whether the trial's refunds may yet pause the batch. Five successes end that doubt, so Stripe's final answers cost no wait. */
     boolean isTrialUndecided(Instant now) {
         List<RefundJobsRecord> trial = readTrialRefunds();
-        Instant unsealedAt = readUnsealedAt();
         long undecided = TRIAL_LINES
                 - trial.size()
                 + trial.stream()
-                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now, unsealedAt))
+                        .filter(refund -> awaitsFirstTry(refund) || awaitsAnswer(refund, now))
                         .count();
         int commonest = countByCause().stream().mapToInt(Failures::total).max().orElse(0);
         // One seller's failures cause no pause, so they must not keep the trial open either.
@@ -156,16 +154,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
 
     /** Whether the trial, at that time, waited for the provider's final answer about any of its refunds. */
     boolean awaitsAnswers(Instant at) {
-        Instant unsealedAt = readUnsealedAt();
-        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at, unsealedAt));
-    }
-
-    // A sealed database refuses the provider's answers, so the wait for them begins again after a seal.
-    private Instant readUnsealedAt() {
-        return sql.select(DATABASE_SEAL.UNSEALED_AT)
-                .from(DATABASE_SEAL)
-                .fetchOptional(DATABASE_SEAL.UNSEALED_AT)
-                .orElse(Instant.EPOCH);
+        return readTrialRefunds().stream().anyMatch(refund -> awaitsAnswer(refund, at));
     }
 
     /** The batch's first refunds, at most {@link #TRIAL_LINES}. */
@@ -186,13 +175,12 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
         };
     }
 
-    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now, Instant unsealedAt) {
+    private static boolean awaitsAnswer(RefundJobsRecord refund, Instant now) {
         boolean isUnderWay = refund.getState() == RefundState.RUNNING
                 || (refund.getState() == RefundState.READY
                         && !(refund.getWaitsFor() instanceof WaitsFor.Held)
                         && !WaitsFor.forSeller().contains(refund.getWaitsFor()));
         Instant sentAt = Objects.requireNonNullElse(refund.getFirstSentAt(), refund.getCreatedAt());
-        Instant since = sentAt.isAfter(unsealedAt) ? sentAt : unsealedAt;
-        return isUnderWay && now.isBefore(since.plus(LONGEST_WAIT_FOR_ANSWER));
+        return isUnderWay && now.isBefore(sentAt.plus(LONGEST_WAIT_FOR_ANSWER));
     }
 }

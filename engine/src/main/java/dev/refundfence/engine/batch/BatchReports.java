@@ -2,7 +2,6 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
@@ -327,22 +326,14 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
 
     /**
      * How many lines a cancel cannot stop, and are not paid yet: their sends may have reached the provider, which has not said how they
-     * ended. An upper bound; after a failover it counts every open line. Reads each of the batch's open refunds.
+     * ended. An upper bound. Reads each of the batch's open refunds.
      */
     public int countMayStillBePaid(long id) {
-        return transactions.read(sql -> {
-            BatchesRecord row = fetchBatchRow(sql, id);
-            if (BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
-                Map<LineResult.Outcome, Integer> lines = progress(sql, row).lines();
-                return lines.getOrDefault(LineResult.Outcome.WAITING, 0)
-                        + lines.getOrDefault(LineResult.Outcome.NEEDS_PERSON, 0);
-            }
-            return sql.fetchCount(
-                    REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                    isOpenRefundOf(id),
-                    REFUND_JOBS.FIRST_SENT_AT.isNotNull(),
-                    REFUND_JOBS.REVIEW_REASON.isNull().or(REFUND_JOBS.REVIEW_REASON.notIn(REFUSED_SENDS)));
-        });
+        return transactions.read(sql -> sql.fetchCount(
+                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
+                isOpenRefundOf(id),
+                REFUND_JOBS.FIRST_SENT_AT.isNotNull(),
+                REFUND_JOBS.REVIEW_REASON.isNull().or(REFUND_JOBS.REVIEW_REASON.notIn(REFUSED_SENDS))));
     }
 
     /** By currency, the sum of the payable lines for this provider that have not become refunds yet. Reads each of those lines. */

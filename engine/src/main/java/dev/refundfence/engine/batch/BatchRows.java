@@ -5,7 +5,6 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import java.util.List;
@@ -65,12 +64,10 @@ final class BatchRows {
         changeState(sql, row, BatchState.PAUSED, actor, note);
     }
 
-    /** {@code mayHaveRun}: whether any line may have become a refund, here or in commits that a failover has lost. */
-    static void changeToCancelled(
-            DSLContext sql, BatchesRecord row, boolean mayHaveRun, String actor, @Nullable String note) {
+    static void changeToCancelled(DSLContext sql, BatchesRecord row, String actor, @Nullable String note) {
         row.setSha256(null);
         row.setOnTrial(false);
-        row.setCancelledLines(mayHaveRun ? 0 : row.getLineCount());
+        row.setCancelledLines(row.getStartedAt() == null ? row.getLineCount() : 0);
         changeState(sql, row, BatchState.CANCELLED, actor, note);
     }
 
@@ -94,15 +91,5 @@ final class BatchRows {
             // The parser's exception is left out, because it quotes the line, which may hold personal data.
             throw new IllegalStateException("a batch's stored " + type.getSimpleName() + " is unreadable");
         }
-    }
-
-    /**
-     * Whether a failover may have lost the batch's start, or sends of its lines. {@code database} is null if that row does not exist yet.
-     */
-    static boolean mayHaveRunUnrecorded(BatchesRecord row, @Nullable DatabaseIdentityRecord database) {
-        return database != null
-                && (database.getUnadopted()
-                        || (database.getLostUntil() != null
-                                && database.getLostUntil().isAfter(row.getCreatedAt())));
     }
 }

@@ -1,18 +1,16 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.DatabaseSealedException;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
-import dev.refundfence.engine.schema.tables.records.DatabaseIdentityRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
@@ -75,21 +73,19 @@ public final class BatchRunner {
     }
 
     /**
-     * Its lines stay in the inbox if they waited for an approver, or were to be checked again. A caller hears of the cancel by the event {@code batch.finished}. If a
-     * failover may have lost the batch's start, a cancel would have every line looked up, so that is left to people.
+     * Its lines stay in the inbox if they waited for an approver, or were to be checked again. A caller hears of the cancel by the event {@code batch.finished}.
      */
     private boolean cancelExpiredPreview(long id) {
         return transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
-            if (row.getState() != BatchState.CHECKED
-                    || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
+            if (row.getState() != BatchState.CHECKED) {
                 return TransactionResult.rollBack(false);
             }
             if (row.getNeedsApproval() || row.getSourceId() != null) {
                 new UnpaidLines(sql, row).beginCount();
             }
             String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
-            BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, note);
+            BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
         });
     }
@@ -108,7 +104,7 @@ public final class BatchRunner {
     }
 
     private boolean stepUnpaidLines(BatchesRecord batch, Predicate<UnpaidLines> step) {
-        return transactions.writeHousekeeping(sql ->
+        return transactions.write(sql ->
                 step.test(new UnpaidLines(sql, Objects.requireNonNull(BatchRows.lock(sql, batch.getId())))));
     }
 
@@ -131,8 +127,6 @@ public final class BatchRunner {
                     moved = true;
                     takeLease(batch);
                 }
-            } catch (DatabaseSealedException e) {
-                LOG.debug("batch {} waits: {}", batch.getId(), e.getMessage());
             } catch (RuntimeException e) {
                 // One batch must not stop the others.
                 LOG.warn("a step of batch {} failed, and will be repeated", batch.getId(), e);
@@ -142,15 +136,12 @@ public final class BatchRunner {
     }
 
     private boolean advanceStartedBatch(BatchesRecord batch) {
-        DatabaseIdentityRecord database =
-                transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)).orElse(null);
-        if (database != null && database.getUnadopted()) {
+        if (transactions.read(sql -> sql.fetchValue(RecoveryMode.IS_ON))) {
             return false;
         }
         boolean changed = transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            boolean hasNewState =
-                    new BatchStateMonitor(sql, row).applyDueChange(database == null ? 0 : database.getEpoch());
+            boolean hasNewState = new BatchStateMonitor(sql, row).applyDueChange();
             return new UnpaidLines(sql, row).beginCountIfDue() || hasNewState
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
@@ -158,30 +149,24 @@ public final class BatchRunner {
         if (changed) {
             return true;
         }
-        boolean hasLinesToAccept = batch.getAcceptedLines() < batch.getLineCount();
-        boolean mayHaveLostLines = hasLinesToAccept && BatchRows.mayHaveRunUnrecorded(batch, database);
-        var acceptance = new BatchAcceptance(transactions, intake, providers, batch, mayHaveLostLines);
-        if (batch.getState() != BatchState.CANCELLED) {
-            return BatchRows.maySend(batch) && hasLinesToAccept && acceptance.step();
-        }
-        if (batch.getCancelledLines().equals(batch.getLineCount())) {
+        if (!BatchRows.hasLinesToAcceptOrCancel(batch)) {
             return false;
         }
-        // The remaining lines may have been paid in commits that a failover has lost, so they become refunds despite
-        // the cancel. They are never sent, but the provider is asked about each before it is closed as cancelled.
-        return mayHaveLostLines ? acceptance.step() : cancelUnsentRefunds(batch);
+        if (batch.getState() == BatchState.CANCELLED) {
+            return cancelUnsentRefunds(batch);
+        }
+        return BatchRows.maySend(batch) && new BatchAcceptance(transactions, intake, providers, batch).step();
     }
 
     /**
      * Cancels the batch's unsent refunds, each under its payment's lock, so no worker can start to send it meanwhile. They are few, unless
-     * many are held, in review or in doubt. Returns whether anything has changed.
+     * many are held or in review. Returns whether anything has changed.
      */
     private boolean cancelUnsentRefunds(BatchesRecord batch) {
         List<Long> unsent = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(BatchReports.isOpenRefundOf(batch.getId()))
                 .and(REFUND_JOBS.FIRST_SENT_AT.isNull())
-                .and(REFUND_JOBS.CANCEL_REQUESTED.isFalse())
                 .fetch(REFUND_JOBS.ID));
         int cancelled = 0;
         for (long id : unsent) {
@@ -200,7 +185,7 @@ public final class BatchRunner {
 
     // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.
     private void takeLease(BatchesRecord batch) {
-        transactions.writeHousekeeping(sql -> sql.update(BATCHES)
+        transactions.write(sql -> sql.update(BATCHES)
                 .set(BATCHES.RUNNER, runnerId)
                 .set(BATCHES.RUNNER_UNTIL, DatabaseClock.nowPlus(lease))
                 .where(BATCHES.ID.eq(batch.getId()))

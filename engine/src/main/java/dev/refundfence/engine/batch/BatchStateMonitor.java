@@ -19,7 +19,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The automatic state changes of a started batch. It pauses after a failover, for a low balance or for its {@link BatchFailures}, resumes
+ * The automatic state changes of a started batch. It pauses for a low balance or for its {@link BatchFailures}, resumes
  * after a top-up, and ends with its last refund.
  *
  * @param row the batch's row, locked in the transaction of {@code sql}
@@ -27,13 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchStateMonitor.class);
 
-    /**
-     * Makes the first state change that is due, and returns whether there was one.
-     *
-     * @param epoch how often operators have accepted a database that may have lost commits. If that number has risen since the batch's
-     *     start or resume, a pause or a cancel may be lost, so the batch is paused
-     */
-    boolean applyDueChange(long epoch) {
+    /** Makes the first state change that is due, and returns whether there was one. */
+    boolean applyDueChange() {
         if (row.getEndedAt() != null) {
             return false;
         }
@@ -42,14 +37,10 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             return true;
         }
         BatchPauseReason pause = row.getPause();
-        if (row.getState() == BatchState.CANCELLED
-                || pause == BatchPauseReason.OPERATOR
-                || pause == BatchPauseReason.FAILOVER) {
+        if (row.getState() == BatchState.CANCELLED || pause == BatchPauseReason.OPERATOR) {
             return false;
         }
-        if (epoch > row.getEpoch()) {
-            return pause(BatchPauseReason.FAILOVER, null);
-        }
+
         if (pause == BatchPauseReason.LOW_BALANCE
                 && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
             BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);

@@ -106,7 +106,7 @@ public record BatchUploads(Transactions transactions) {
                 return false;
             }
             if (isEmptyPreview) {
-                BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
+                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
                 unpaid.returnToSource();
             } else {
                 row.setSha256(null);
@@ -188,7 +188,7 @@ public record BatchUploads(Transactions transactions) {
 
     /** Returns the number of lines that are stored now. */
     private int appendLines(long id, int stored, List<BatchLinesRecord> chunk) {
-        return transactions.writeHousekeeping(sql -> {
+        return transactions.write(sql -> {
             BatchesRecord row = lockIntactUpload(sql, id, stored);
             Inserts.all(sql, chunk);
             row.setLineCount(stored + chunk.size());
@@ -210,7 +210,7 @@ public record BatchUploads(Transactions transactions) {
         });
     }
 
-    // Throws if lines are missing: a failover has lost a chunk, or the runner has begun to delete a stalled upload.
+    // Throws if lines are missing: the database has lost a chunk, or the runner has begun to delete a stalled upload.
     private static BatchesRecord lockIntactUpload(DSLContext sql, long id, int stored) {
         BatchesRecord row = BatchRows.lock(sql, id);
         if (row == null || row.getState() != BatchState.UPLOADING || row.getLineCount() != stored) {
@@ -221,7 +221,7 @@ public record BatchUploads(Transactions transactions) {
 
     /** Deletes a chunk of an upload that has been unfinished for an hour. Returns whether lines are left to delete. */
     boolean deleteChunkIfAbandoned(long id) {
-        return transactions.writeHousekeeping(sql -> {
+        return transactions.write(sql -> {
             BatchesRecord row = BatchRows.lock(sql, id);
             Instant now = DatabaseClock.read(sql);
             if (row == null || !isAbandoned(row, now)) {

@@ -1,12 +1,13 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.RecoveryMode;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.review.OperatorPermissions;
@@ -164,7 +165,6 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
             row.setOnTrial(BatchRows.countPayableLines(row) > BatchFailures.TRIAL_LINES);
-            row.setEpoch(readDatabaseEpoch(sql));
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.APPROVE_BATCH, null);
             return null;
@@ -173,7 +173,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
 
     /** Pauses a started batch: no further send begins. Refunds that may have been sent already are still followed to their outcome. */
     public Answer pause(long id, Actor actor) {
-        return runCommand(id, actor, (sql, row) -> {
+        return runCommandInAnyMode(id, actor, (sql, row) -> {
             if (!isRunningOrPaused(row)) {
                 return wrongState(row, "paused");
             }
@@ -187,15 +187,22 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         });
     }
 
+    /** Pauses every started batch, so that only an operator can resume it. {@code note} says why. */
+    public static void pauseAll(DSLContext sql, String operator, String note) {
+        sql.selectFrom(BATCHES)
+                .where(BATCHES.ENDED_AT.isNull(), BATCHES.STATE.in(BatchState.RUNNING, BatchState.PAUSED))
+                .forUpdate()
+                .fetch()
+                .forEach(row -> BatchRows.changeToPaused(sql, row, BatchPauseReason.OPERATOR, operator, note));
+    }
+
     /** Ends a pause. The batch pauses again if another send is refused for a low balance, or the daily limit is still reached. */
     public Answer resume(long id, Actor actor) {
         return runCommand(id, actor, (sql, row) -> {
             if (row.getState() != BatchState.PAUSED) {
                 return isRunningOrPaused(row) ? null : wrongState(row, "resumed");
             }
-            if (actor.operator() != null) {
-                row.setEpoch(readDatabaseEpoch(sql));
-            } else if (onlyOperatorMayResume(row)) {
+            if (actor.operator() == null && onlyOperatorMayResume(row)) {
                 return refuse(RefusalReason.NOT_ALLOWED, "only an operator can end this pause");
             }
             BatchRows.changeState(sql, row, BatchState.RUNNING, actor.name(), null);
@@ -213,15 +220,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
-                boolean mayHaveRun = row.getStartedAt() != null
-                        || BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY));
-                if (mayHaveRun && row.getDigest() == null) {
-                    yield refuse(
-                            RefusalReason.WRONG_STATE,
-                            "a failover may have lost this batch's start, so its lines must be looked up: cancel it when"
-                                    + " its check has ended");
-                }
-                BatchRows.changeToCancelled(sql, row, mayHaveRun, actor.name(), reason);
+                BatchRows.changeToCancelled(sql, row, actor.name(), reason);
                 if (row.getStartedAt() == null) {
                     new UnpaidLines(sql, row).returnToSource();
                 }
@@ -254,12 +253,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
             if (earlier != null && earlier.getState() != BatchState.CANCELLED && row.getUnhandledLines() == 0) {
                 return new Answer.Done(Batch.of(earlier));
             }
-            if (row.getState() == BatchState.CHECKED
-                    && BatchRows.mayHaveRunUnrecorded(row, sql.fetchOne(DATABASE_IDENTITY))) {
-                return refuse(
-                        RefusalReason.WRONG_STATE,
-                        "a failover may have lost this batch's start, so its lines must be looked up: start or cancel it first");
-            }
+
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
             return new Answer.Done(Batch.of(insertRecheck(sql, row, actor)));
         });
@@ -289,7 +283,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         new UnpaidLines(sql, source).leaveInbox();
         source.setSha256(null);
         if (source.getState() == BatchState.CHECKED) {
-            BatchRows.changeToCancelled(sql, source, false, actor.name(), "its lines are checked again in a new batch");
+            BatchRows.changeToCancelled(sql, source, actor.name(), "its lines are checked again in a new batch");
         } else {
             source.update();
         }
@@ -329,9 +323,15 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         Answer apply(DSLContext sql, BatchesRecord row);
     }
 
-    // A repeated command commits too, although it changes nothing. An instance can detect only the loss of commits that
-    // it has seen succeed, and the first try's COMMIT may have got no reply, so a failover could lose it unnoticed.
+    /** Runs a command that is rejected in recovery mode, with a {@link RecoveryModeException}. */
     private Answer runCommand(long id, Actor actor, Command command) {
+        return runCommandInAnyMode(id, actor, (sql, row) -> {
+            RecoveryMode.requireOff(sql);
+            return command.apply(sql, row);
+        });
+    }
+
+    private Answer runCommandInAnyMode(long id, Actor actor, Command command) {
         if (actor.operator() != null && !permissions.mayReject(actor.operator())) {
             return refuse(RefusalReason.NOT_ALLOWED, "changing a batch needs the role reviewer or approver");
         }
@@ -354,15 +354,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     private static boolean onlyOperatorMayResume(BatchesRecord row) {
         BatchPauseReason pause = row.getPause();
         return pause == BatchPauseReason.OPERATOR
-                || pause == BatchPauseReason.FAILOVER
                 || (pause == BatchPauseReason.MANY_FAILURES && row.getUploadedBy() != null);
-    }
-
-    private static long readDatabaseEpoch(DSLContext sql) {
-        return sql.select(DATABASE_IDENTITY.EPOCH)
-                .from(DATABASE_IDENTITY)
-                .fetchOptional(DATABASE_IDENTITY.EPOCH)
-                .orElse(0L);
     }
 
     private static Answer wrongState(BatchesRecord row, String wanted) {

@@ -87,7 +87,7 @@ public record LineResult(
         private static boolean needsPerson(WaitsFor wait) {
             return switch (wait) {
                 case WaitsFor.Review review -> true;
-                case WaitsFor.Held(HoldReason hold) -> hold == HoldReason.APPROVAL || hold == HoldReason.WEBHOOK_GAP;
+                case WaitsFor.Held(HoldReason hold) -> hold == HoldReason.APPROVAL;
                 case WaitsFor.Simple simple -> WaitsFor.isQueuedForFunds(simple);
                 case WaitsFor.Stopped(StopReason reason) -> reason == StopReason.SELLER_DISCONNECTED;
             };

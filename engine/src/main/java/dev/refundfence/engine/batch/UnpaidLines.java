@@ -173,7 +173,7 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
         row.setSourceLine(nextCursor(source, after));
         if (row.getSourceLine() == null && row.getLineCount() == 0) {
             String note = "no line of batch " + source.getId() + " is left unpaid";
-            BatchRows.changeToCancelled(sql, row, false, Transitions.SYSTEM_ACTOR, note);
+            BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
         } else {
             row.update();
         }

@@ -34,7 +34,7 @@ public record WaitingFiles(Transactions transactions) {
         for (int part = 0; ; part++) {
             byte[] content = bytes.readNBytes(PART_BYTES);
             int number = part;
-            transactions.writeHousekeeping(sql -> sql.insertInto(WAITING_FILES)
+            transactions.write(sql -> sql.insertInto(WAITING_FILES)
                     .set(WAITING_FILES.UPLOADED_BY, operator)
                     .set(WAITING_FILES.ID, id)
                     .set(WAITING_FILES.PART, number)
@@ -77,7 +77,7 @@ public record WaitingFiles(Transactions transactions) {
 
     private void deleteAll(Condition which) {
         while (transactions.read(sql -> sql.fetchExists(WAITING_FILES, which))) {
-            transactions.writeHousekeeping(sql -> sql.deleteFrom(WAITING_FILES)
+            transactions.write(sql -> sql.deleteFrom(WAITING_FILES)
                     .where(which)
                     .limit(PARTS_PER_DELETE)
                     .execute());

@@ -532,11 +532,6 @@ public final class LockedOutflow {
         }
     }
 
-    /** After {@link #save}: whether it changed no fact and requested no look-up. Either would have raised {@code attempt}. */
-    public boolean isUnchanged() {
-        return row.getAttempt().equals(rowAsLocked.getAttempt());
-    }
-
     public boolean isNewlyReversed() {
         return Outflows.toOutflow(rowAsLocked).isConfirmed() && !outflow().lowersBalance();
     }

@@ -286,11 +286,6 @@ public final class LockedPayment {
         return copy;
     }
 
-    /** Whether the row has changed since it was locked or last {@linkplain #flush flushed}. */
-    public boolean hasUnwrittenChanges() {
-        return row.touched();
-    }
-
     /** Sets only the caller's flag. {@link Disputes#setDisputedByCaller} also discards running reads of the payment. */
     public void setMarkedDisputed(boolean disputed) {
         row.setMarkedDisputed(disputed);

@@ -165,15 +165,15 @@ public final class Outflows {
     /**
      * Applies a report that money has left the payment, which names no refund. For example, the provider's refunded total is 50.00 and our
      * records have 30.00, so 20.00 become an unexplained outflow. If our records cover the total, sends stop until the provider is asked.
-     * Returns false, and stops nothing, if the total only repeats refunds that the provider has confirmed.
+     * Stops nothing if the total only repeats refunds that the provider has confirmed.
      */
-    public static boolean applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
+    public static void applyPaymentHint(LockedPayment locked, Origin origin, PaymentHint hint) {
         PaymentsRecord payment = locked.row;
         Money total = hint.refunded();
         Money unexplained = total;
         if (total != null && total.currency().equals(payment.getCurrency())) {
             if (ignoreTotalIfAlreadyAccountedFor(locked, total.minor())) {
-                return false;
+                return;
             }
             unexplained = new Money(
                     Math.min(locked.books().unexplainedMinor(total.minor()), Money.MAX_MINOR), total.currency());
@@ -182,7 +182,7 @@ public final class Outflows {
         // or a new refund has made up the difference. Only the provider's list of refunds can tell.
         if (total != null && unexplained != null && unexplained.minor() == 0) {
             PaymentReads.requestForTotal(locked, total.minor());
-            return true;
+            return;
         }
         String reference = Outflow.unexplainedReference(payment.getProviderPaymentId(), hint.disputeId());
         recordUnexplainedOutflow(
@@ -190,7 +190,6 @@ public final class Outflows {
         if (origin.isProof() && payment.getDisputeOpen()) {
             explainUnnamedDispute(locked);
         }
-        return true;
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.books;
 
-import static dev.refundfence.engine.schema.Tables.LOST_PERIODS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -12,7 +11,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
@@ -249,7 +247,7 @@ public final class PaymentTables {
         // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
         // payment with only ordinary refunds needs neither.
 
-        return toBooks(payment, refunds, outflows, List.of(), List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+        return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
@@ -258,7 +256,6 @@ public final class PaymentTables {
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
             List<PaymentBooks.SameDebtAnswer> answers,
-            List<LostPeriod> lostPeriods,
             PaymentBooks.ReadState read) {
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
@@ -266,7 +263,6 @@ public final class PaymentTables {
                 refunds,
                 outflows,
                 answers,
-                lostPeriods,
                 PaymentBooks.SummedRefunds.NONE,
                 read);
     }
@@ -296,9 +292,7 @@ public final class PaymentTables {
                         SUSPECT_ANSWERS.PAYMENT_ID,
                         row -> new PaymentBooks.SameDebtAnswer(
                                 row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
-        List<LostPeriod> lostPeriods = sql.fetch(LOST_PERIODS)
-                .map(row -> new LostPeriod(
-                        Objects.requireNonNullElse(row.getLostFrom(), Instant.EPOCH), row.getLostUntil()));
+
         Map<Payment.ProviderRef, PaymentBooks.ReadState> reads = PaymentReads.readRequestStates(sql, payments);
         return payments.stream()
                 .collect(Collectors.toMap(
@@ -308,7 +302,6 @@ public final class PaymentTables {
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
                                 answers.getOrDefault(payment.getPaymentId(), List.of()),
-                                lostPeriods,
                                 reads.getOrDefault(providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED))));
     }
 

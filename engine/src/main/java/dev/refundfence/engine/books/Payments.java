@@ -76,7 +76,7 @@ public final class Payments implements KnownPayments {
 
     /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */
     public void addAlias(Payment.ProviderRef at, String alias) {
-        transactions.writeHousekeeping(sql -> sql.insertInto(PAYMENT_ALIASES)
+        transactions.write(sql -> sql.insertInto(PAYMENT_ALIASES)
                 .set(new PaymentAliasesRecord(alias, at.provider(), at.account(), at.providerPaymentId()))
                 .onDuplicateKeyIgnore()
                 .execute());

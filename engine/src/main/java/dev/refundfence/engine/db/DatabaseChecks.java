@@ -122,8 +122,7 @@ public final class DatabaseChecks {
         }
         String obstacle = ReplicationGroup.read(sql).requiredFix();
         if (obstacle != null) {
-            warnings.add(
-                    "each failover of the replication group will pause sends until an operator adopts it: " + obstacle);
+            warnings.add("each election in the replication group will turn recovery mode on: " + obstacle);
         }
         return warnings;
     }

@@ -1,10 +1,9 @@
 package dev.refundfence.engine.db;
 
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.HEARTBEATS;
+import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 
 import dev.refundfence.sql.TransactionRunner;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,14 +40,11 @@ record EngineProbe(Transactions transactions) {
     }
 
     private static String insertProbeRow(DSLContext sql) {
-        // An instance must be able to start on a sealed database, and a new server needs this probe most.
-        Seal.ignore(sql);
+
         String probe = UUID.randomUUID().toString();
         sql.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)
                 .set(HEARTBEATS.BEAT, 0L)
-                // Dated 1970, so that the probe is not taken for a running instance's heartbeat.
-                .set(HEARTBEATS.AT, Instant.EPOCH)
                 .execute();
         return probe;
     }
@@ -64,10 +60,7 @@ record EngineProbe(Transactions transactions) {
 
     private static boolean enforcesChecks(DSLContext sql) {
         try {
-            sql.insertInto(DATABASE_IDENTITY)
-                    .set(DATABASE_IDENTITY.ID, 2)
-                    .set(DATABASE_IDENTITY.SERVER, "a second row")
-                    .execute();
+            sql.insertInto(RECOVERY_STATE).set(RECOVERY_STATE.ID, 2).execute();
             return false;
         } catch (DataAccessException e) {
             if (CHECK_VIOLATION_CODES.contains(TransactionRunner.errorCode(e))) {

@@ -69,13 +69,9 @@ public final class OperatorActions {
         /** An operator retried an event for a caller, whose delivery had been given up. */
         REDRIVE,
         RESTART_WORKFLOW,
-        /** An operator accepted a database that may have lost commits in a failover or a restore. */
-        ADOPT_DATABASE,
-        /** An operator confirmed that the database was not restored from a backup while no instance was running. */
-        CONFIRM_NOT_RESTORED,
-        /** An operator stopped all writes to the database, for a planned move. */
-        SEAL_DATABASE,
-        UNSEAL_DATABASE,
+        START_RECOVERY,
+        /** An approver ended recovery mode. The detail says whether data may be lost. */
+        END_RECOVERY,
         EXPORT,
         LOG_IN
     }

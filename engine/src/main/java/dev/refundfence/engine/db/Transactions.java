@@ -10,8 +10,6 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import javax.sql.DataSource;
@@ -23,8 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds the store's pools, retry limits, detection of lost commits, {@link Seal}, metric events and test hooks to
- * {@link TransactionRunner}. A transaction that would commit to a sealed database throws {@link DatabaseSealedException}. Thread-safe.
+ * Adds the store's pools, retry limits, metric events and test hooks to {@link TransactionRunner}. Thread-safe.
  */
 public final class Transactions extends TransactionRunner {
 
@@ -50,11 +47,7 @@ public final class Transactions extends TransactionRunner {
     private final DataSource dataSource;
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
-    private final Witnesses witnesses = new Witnesses();
-    private final Set<DataSource> pools = ConcurrentHashMap.newKeySet();
-    private volatile boolean hasMetSeal;
-    private volatile boolean isSealInForce;
-    private volatile @Nullable CheckedServer checkedServer;
+    private final RecentCommits recentCommits = new RecentCommits();
 
     @SuppressWarnings("ThreadLocalUsage") // Per instance, so that it cannot redirect another database's transactions.
     private final ThreadLocal<@Nullable DataSource> requestPool = new ThreadLocal<>();
@@ -66,7 +59,6 @@ public final class Transactions extends TransactionRunner {
     public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
         this.dataSource = dataSource;
         this.listener = listener;
-        pools.add(dataSource);
     }
 
     public Transactions(DataSource dataSource) {
@@ -76,7 +68,6 @@ public final class Transactions extends TransactionRunner {
     /** Until {@link #endRequest}, this thread serves an HTTP request: it uses {@code pool}, and does not retry after a lock time-out. */
     public void beginRequest(DataSource pool) {
         requestPool.set(pool);
-        pools.add(pool);
     }
 
     /** Switches this thread back to the workers' pool. Harmless outside a request. */
@@ -85,95 +76,12 @@ public final class Transactions extends TransactionRunner {
     }
 
     /** This process's latest commits, remembered in order to notice when a failover or a restore has lost them. */
-    public Witnesses witnesses() {
-        return witnesses;
-    }
-
-    /** Closes the connections of all pools, each as soon as it is idle. After a move, only a new connection reaches the new server. */
-    public void replaceConnections() {
-        hasMetSeal = false;
-        for (DataSource pool : pools) {
-            if (pool instanceof HikariDataSource hikari && hikari.isRunning()) {
-                hikari.getHikariPoolMXBean().softEvictConnections();
-            }
-        }
-    }
-
-    /** Whether a transaction has found the database sealed, or reached a server that is not checked, since {@link #replaceConnections}. */
-    public boolean hasMetSeal() {
-        return hasMetSeal;
-    }
-
-    /** While this is set, this process treats every server as sealed, because its address may lead to a copy that lacks the seal. */
-    public void setSealInForce(boolean isInForce) {
-        isSealInForce = isInForce;
-    }
-
-    /**
-     * A database server, and the id of its replication group, which is null unless we trust its elections.
-     *
-     * @param mayBeCopy whether another server may still be in use instead. This one then takes no commit that anybody is told of
-     */
-    public record CheckedServer(String name, @Nullable String group, boolean mayBeCopy) {}
-
-    /** From now on this process commits only on that server or in its group, because any other may be a copy that lacks a seal. */
-    public void setCheckedServer(CheckedServer server) {
-        checkedServer = server;
-    }
-
-    /** If the last check was on that server, it no longer counts as a possible copy. Do not call this during a check. */
-    public void allowCommitsOn(String server) {
-        CheckedServer checked = checkedServer;
-        if (checked != null && checked.name().equals(server)) {
-            checkedServer = new CheckedServer(server, checked.group(), false);
-        }
-    }
-
-    /** Whether this process refuses commits because its last check has found a seal, or a server that may be a copy. */
-    public boolean refusesCommits() {
-        return isSealInForce || mayBeOnCopy();
-    }
-
-    boolean mayBeOnCopy() {
-        CheckedServer checked = checkedServer;
-        return checked != null && checked.mayBeCopy();
-    }
-
-    /** Whether this process's last check of the database was on another server, outside this one's group. False before its first check. */
-    public boolean hasCheckedAnotherServer(DSLContext sql, String server) {
-        CheckedServer checked = checkedServer;
-        return checked != null
-                && !checked.name().equals(server)
-                && (checked.group() == null
-                        || !checked.group().equals(ReplicationGroup.read(sql).id()));
-    }
-
-    boolean isSealInForce() {
-        return isSealInForce;
-    }
-
-    void rememberSeal() {
-        hasMetSeal = true;
+    public RecentCommits recentCommits() {
+        return recentCommits;
     }
 
     public static Transactions of(DSLContext sql) {
         return (Transactions) Objects.requireNonNull(sql.data(Transactions.class));
-    }
-
-    /**
-     * Stops the transaction of {@code sql} from raising the counter by which {@link Witnesses} detects lost commits, which saves two
-     * statements. Use it only if losing the commit would be harmless: nobody is told of it, and its work would simply be done again.
-     */
-    public static void skipLostCommitCounter(DSLContext sql) {
-        sql.data(Witnesses.class, true);
-    }
-
-    @Override
-    public <T> T writeHousekeeping(Function<DSLContext, T> work) {
-        return write(sql -> {
-            skipLostCommitCounter(sql);
-            return work.apply(sql);
-        });
     }
 
     public static void reportAfterCommit(DSLContext sql, MetricEvent event) {
@@ -251,11 +159,7 @@ public final class Transactions extends TransactionRunner {
                 while (!beforeCommit.isEmpty()) {
                     beforeCommit.remove().run();
                 }
-                if (sql.data(Witnesses.class) == null) {
-                    witnesses.countCommit(sql);
-                }
-                // Last, because all transactions share the seal's lock: whoever holds it must not wait for another.
-                Seal.requireOpenUntilCommit(sql);
+
                 PausePoint.BEFORE_COMMIT.reach();
             }
             return result;

@@ -7,8 +7,8 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.rules.Slowdown;
 import dev.refundfence.engine.dispatch.rules.TokenBucket;
@@ -210,8 +210,6 @@ public final class Admissions implements Claims.RateLimiter {
         for (Round round : rounds) {
             try {
                 admitted.addAll(round.run());
-            } catch (DatabaseSealedException e) {
-                LOG.debug("nothing was admitted for {}: {}", round.name, e.getMessage());
             } catch (DatabaseFailedException | CommitUnknownException e) {
                 // Do not throw: the work that was admitted for other providers is committed, and must still be
                 // returned.
@@ -228,7 +226,7 @@ public final class Admissions implements Claims.RateLimiter {
                         PROVIDER_RATE_LIMITS.PERMITS_USED_UNTIL,
                         PROVIDER_CONTROLS.REQUESTS_PER_SECOND.coerce(Double.class),
                         PROVIDER_CONTROLS.SLOWED_UNTIL,
-                        DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false),
+                        RecoveryMode.IS_ON.or(DSL.coalesce(PROVIDER_CONTROLS.SENDS_PAUSED, false)),
                         PROVIDER_CONTROLS.BREAKER_OPENED_AT,
                         DSL.coalesce(PROVIDER_CONTROLS.BREAKER_FAILED_PROBES, 0),
                         PROVIDER_CONTROLS.BREAKER_PROBE_AT,
@@ -242,7 +240,7 @@ public final class Admissions implements Claims.RateLimiter {
 
     private void createRateLimitRows() {
         for (String provider : providers.keySet()) {
-            transactions.writeHousekeeping(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
+            transactions.write(sql -> sql.insertInto(PROVIDER_RATE_LIMITS)
                     .values(provider, Instant.EPOCH)
                     .onDuplicateKeyIgnore()
                     .execute());
@@ -357,7 +355,6 @@ public final class Admissions implements Claims.RateLimiter {
          */
         private TransactionResult<Selection> admit(
                 DSLContext sql, TokenBucket shared, double heldPermits, double reserve) {
-            Transactions.skipLostCommitCounter(sql);
             Selection selection = new Selection(shared.minus(-heldPermits));
             selection.selectWork(sql);
             if (openBreaker != null

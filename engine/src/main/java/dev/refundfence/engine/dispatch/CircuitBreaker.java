@@ -75,7 +75,7 @@ record CircuitBreaker(
         if (result == ProbeResult.UNDER_WAY) {
             return;
         }
-        int updated = transactions.writeHousekeeping(sql -> {
+        int updated = transactions.write(sql -> {
             var update = sql.update(PROVIDER_CONTROLS).setNull(PROVIDER_CONTROLS.BREAKER_PROBE_JOB_ID);
             if (result == ProbeResult.ANSWERED) {
                 update = update.setNull(PROVIDER_CONTROLS.BREAKER_OPENED_AT);

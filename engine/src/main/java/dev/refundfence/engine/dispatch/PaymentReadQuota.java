@@ -25,7 +25,7 @@ public record PaymentReadQuota(Transactions transactions) {
      */
     public Optional<Duration> reserve(String provider, double requestsPerSecond, int requests, Duration longestWait) {
         String name = provider + "/reads";
-        return transactions.writeHousekeeping(sql -> {
+        return transactions.write(sql -> {
             // The update changes nothing, but takes the exclusive lock.
             sql.execute(
                     "INSERT INTO provider_rate_limits (provider, permits_used_until) VALUES (?, '1970-01-01')"

@@ -6,6 +6,8 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.RecoveryMode;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
@@ -92,6 +94,7 @@ public record ProviderControls(Transactions transactions) {
      * Applies the change and returns the new controls. Resuming sends that are not paused does nothing.
      *
      * @return null, and nothing is changed, for a resume if sends were paused anew after the operator saw the controls
+     * @throws RecoveryModeException for a resume in recovery mode
      */
     public @Nullable ProviderControl change(String provider, Change change, AuditInfo by) {
         return transactions
@@ -102,6 +105,9 @@ public record ProviderControls(Transactions transactions) {
     public static @Nullable ProviderControl change(DSLContext sql, String provider, Change change, AuditInfo by) {
         ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
         boolean resumes = Boolean.FALSE.equals(change.sendsPaused());
+        if (resumes) {
+            RecoveryMode.requireOff(sql);
+        }
         if (resumes && toControl(sql, row).hasUnseenPause(change.seenChangedAt())) {
             return null;
         }
@@ -134,6 +140,7 @@ public record ProviderControls(Transactions transactions) {
     /** Records a top-up of the merchant's balance at the provider. A periodic task then releases the refunds that wait for money. */
     public void reportTopUp(String provider, AuditInfo by) {
         transactions.write(sql -> {
+            RecoveryMode.requireOff(sql);
             ProviderControlsRecord row = lockOrCreateRow(sql, provider, by);
             audit(sql, Kind.REPORT_TOP_UP, provider, by);
             row.setToppedUpAt(DatabaseClock.read(sql));
@@ -164,7 +171,7 @@ public record ProviderControls(Transactions transactions) {
 
     /** Lowers the rate of all instances for that many refusals. {@code limit}: the provider's rate limit, in requests a second. */
     Slowdown slowDown(String provider, int refusals, double limit) {
-        return transactions.writeHousekeeping(sql -> {
+        return transactions.write(sql -> {
             ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
             Instant now = DatabaseClock.read(sql);
             Slowdown slowdown = Slowdown.restore(row.getSlowedUntil(), now).afterRefusals(refusals, limit);
@@ -176,7 +183,7 @@ public record ProviderControls(Transactions transactions) {
 
     /** Opens the provider's {@link CircuitBreaker} for all instances. Does nothing if it is open. */
     public void openBreaker(String provider, ProviderContract contract) {
-        boolean opened = transactions.writeHousekeeping(sql -> {
+        boolean opened = transactions.write(sql -> {
             ProviderControlsRecord row = lockOrCreateUnchangedRow(sql, provider);
             if (row.getBreakerOpenedAt() != null) {
                 return false;
@@ -224,7 +231,7 @@ public record ProviderControls(Transactions transactions) {
         row.setChangedAt(DatabaseClock.read(sql));
     }
 
-    private static ProviderControl read(DSLContext sql, String provider) {
+    public static ProviderControl read(DSLContext sql, String provider) {
         ProviderControlsRecord row = sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(provider));
         return row == null ? ProviderControl.untouched(provider) : toControl(sql, row);
     }

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.types.BatchPauseReason;
@@ -14,7 +13,7 @@ public enum BatchGate implements LowerCaseEnum {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,
     /**
-     * The batch is paused (other than for the daily limit), or a database failover may have lost its pause or cancel. Its refunds wait,
+     * The batch is paused (other than for the daily limit). Its refunds wait,
      * except those whose earlier send may have paid the customer: they may be resent to get an outcome.
      */
     PAUSED,
@@ -25,11 +24,5 @@ public enum BatchGate implements LowerCaseEnum {
     public static final Field<String> OF_BATCH = DSL.when(
                     BATCHES.STATE.eq(BatchState.CANCELLED), DSL.inline(CANCELLED.word()))
             .when(BATCHES.PAUSE.ne(BatchPauseReason.DAILY_LIMIT), DSL.inline(PAUSED.word()))
-            .when(
-                    BATCHES.STATE
-                            .ne(BatchState.FINISHED)
-                            .and(BATCHES.EPOCH.lt(
-                                    DSL.select(DATABASE_IDENTITY.EPOCH).from(DATABASE_IDENTITY))),
-                    DSL.inline(PAUSED.word()))
             .otherwise(DSL.inline(OPEN.word()));
 }

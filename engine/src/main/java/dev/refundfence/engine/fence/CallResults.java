@@ -16,7 +16,6 @@ import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.PaymentHint;
@@ -71,13 +70,11 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 result.outcome(),
                 Objects.requireNonNull(result.reply()));
         Transactions.reportAfterCommit(sql, new MetricEvent.EvidenceStored("send", true));
-        // A result that comes in time need not be tracked for loss in a failover: nobody learns of the provider's
-        // answer before FencedWrites commits, and the loss of that later commit is detected.
-        Transactions.skipLostCommitCounter(sql);
+
         return TransactionResult.commit(true);
     }
 
-    /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a failover can issue an attempt twice. */
+    /** Gives a begun call its outcome, and returns false if it has one. By claim id, because a restored database can issue an attempt twice. */
     private static boolean recordOutcome(DSLContext sql, CallResult result) {
         ProviderOutcome outcome = result.outcome();
         int rows = sql.update(REFUND_ATTEMPTS)
@@ -118,12 +115,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 && (late || refund.hasOutflows())) {
             refund.payment.markForRecount();
         }
-        if (late) {
-            return StoreOutcome.LATE;
-        }
-        // Nobody learns of this result before FencedWrites commits, and the loss of that commit is detected.
-        Transactions.skipLostCommitCounter(sql);
-        return StoreOutcome.IN_TIME;
+        return late ? StoreOutcome.LATE : StoreOutcome.IN_TIME;
     }
 
     /**
@@ -132,14 +124,10 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
      * <p>For example, Stripe refuses 45.00 for a low balance, the reply is lost, and the resend gets Stripe's stored refusal. Had the first
      * send paid, the key would hold its success. If the first send is still under way, it gets the same refusal: a resend after an
      * unanswered send begins only within {@link ProviderContract#resendWindow}, so both arrive before the key expires. Later sends are not
-     * marked. Nothing is marked if a failover may have lost a send, because the key may then be older than our records show.
+     * marked.
      */
     private static void markEarlierSendsDeclined(LockedRefund refund, long replayedAttempt) {
 
-        DatabaseTrust trust = refund.history().facts().trust();
-        if (trust.mayHaveLostSend() || trust.lostKeys() != null) {
-            return;
-        }
         refund.sql
                 .update(REFUND_ATTEMPTS)
                 .set(REFUND_ATTEMPTS.OUTCOME, OutcomeKind.DECLINED)
@@ -170,7 +158,7 @@ record CallResults(Function<String, @Nullable ProviderContract> contracts) {
                 row.getId(), result.fence().attempt().number(), row.getProviderKey(), null);
     }
 
-    /** Stores the reply for a refund whose row a failover has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
+    /** Stores the reply for a refund whose row the database has lost, as unconfirmed evidence on its payment. Returns the stored row's id. */
     static long storeReplyOfLostRefund(DSLContext sql, String account, SendRequest send, CallResult result) {
         var origin = new Origin(send.provider(), account, source(result), Origin.Grade.HINT, true);
         ReportedRefund reported = ReportedRefund.of(result.outcome(), send.amount());

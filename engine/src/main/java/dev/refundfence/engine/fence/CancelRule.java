@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReviewReason;
@@ -15,9 +14,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Cancels refunds that were never sent, or that wait after a refusal. After a failover the database may have lost the record of a send ({@link DatabaseTrust}), so a
- * cancel is then only stored as requested. It takes effect once queries to the provider show that nothing was sent, or operators confirm
- * that with the decision {@code confirm_nothing_moved}.
+ * Cancels refunds that were never sent, or that wait after a refusal. After a data loss, "never sent" may be wrong. The cancel is still
+ * allowed, so that callers can repeat a lost one; if the refund proves to be paid, operators get a case.
  */
 public final class CancelRule {
 
@@ -39,8 +37,7 @@ public final class CancelRule {
                 || (waitsAfterRefusal(refund)
                         && (refund.state() == RefundState.READY || isUnpaidInReview(refund))
                         && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
-                        && refund.history().unread().isEmpty()
-                        && refund.facts().trust().allowsCancel());
+                        && refund.history().unread().isEmpty());
     }
 
     /**
@@ -49,10 +46,12 @@ public final class CancelRule {
      */
     public static boolean waitsAfterRefusal(LockedRefund refund) {
         RefundHistory history = refund.history();
+        ReviewReason reason = refund.row.getReviewReason();
         boolean isSendNext = refund.row.getNextAction() == NextAction.SEND;
         // A review after a call for any other reason, such as an unknown outcome, is for operators to end.
         boolean awaitsSend = refund.state() == RefundState.MANUAL_REVIEW
-                ? REFUSALS_THAT_PASS.contains(refund.row.getReviewReason()) || (isSendNext && isLastCallUnsent(history))
+                ? REFUSALS_THAT_PASS.contains(reason)
+                        || (isSendNext && (reason == ReviewReason.DATA_LOSS || isLastCallUnsent(history)))
                 : isSendNext;
         return awaitsSend
                 && REFUSALS_THAT_PASS.contains(history.reviewReasonOfLastRefusal())
@@ -67,8 +66,7 @@ public final class CancelRule {
     public static boolean canCancel(LockedRefund refund) {
         return (refund.state() == RefundState.READY || isUnpaidInReview(refund))
                 && refund.row.getFirstSentAt() == null
-                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())
-                && refund.facts().trust().allowsCancel();
+                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history());
     }
 
     /**
@@ -104,7 +102,7 @@ public final class CancelRule {
         new UnclaimedRefund(refund, actor, why).cancel();
     }
 
-    /** Cancels a refund of a cancelled batch if that is safe, or else stores the cancel as requested. Returns whether it wrote anything. */
+    /** Cancels a refund of a cancelled batch if that is safe. Returns whether it did. */
     public static boolean cancelWithBatch(LockedRefund refund) {
         // This refund has never had a workflow, so none needs waking. Otherwise cancelling a batch of 100,000 would
         // start 100,000 runs that only read a closed row, and delay other refunds.
@@ -114,27 +112,10 @@ public final class CancelRule {
                 && refund.row.getNextRunAt() != null) {
             refund.acknowledgeWakeUp();
         }
-        return completeRequestedCancel(refund) || requestCancelIfSendMayBeLost(refund);
+        return completeRequestedCancel(refund);
     }
 
-    /**
-     * Sets {@code cancel_requested}, which blocks every send, on an open refund that has no recorded send, but cannot be cancelled yet
-     * because a failover may have lost one. Returns whether it did.
-     */
-    public static boolean requestCancelIfSendMayBeLost(LockedRefund refund) {
-        if (refund.state().isClosed()
-                || refund.row.getFirstSentAt() != null
-                || refund.facts().trust().allowsCancel()) {
-            return false;
-        }
-        refund.row.setCancelRequested(true);
-        if (!Holds.setOrLift(refund)) {
-            refund.saveSchedule();
-        }
-        return true;
-    }
-
-    /** Completes a requested cancel, if there is one and the refund is now known to be unsent. Returns whether it did. */
+    /** Cancels the refund if its batch is cancelled and it was never sent. Returns whether it did. */
     static boolean completeRequestedCancel(LockedRefund refund) {
         boolean due = refund.history().isCancelRequested() && canCancel(refund);
         if (due) {

@@ -6,7 +6,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
-import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
@@ -110,7 +109,9 @@ public final class Claims {
         }
         boolean wasAdmitted = refund.isAdmitted();
         refund.acknowledgeWakeUp();
-        boolean changed = CancelRule.completeRequestedCancel(refund) || Holds.setOrLift(refund);
+        boolean changed = CancelRule.completeRequestedCancel(refund)
+                || DataLossReview.startInsteadOfSend(refund)
+                || Holds.setOrLift(refund);
         ClaimAnswer refusal = findRefusal(refund, claimId, hasAdmission);
         if (refusal == null) {
             return TransactionResult.commit(grant(refund, claimId));
@@ -212,7 +213,6 @@ public final class Claims {
     }
 
     private ClaimAnswer grant(LockedRefund refund, UUID claimId) {
-        Seal.refuseWhileSealing(refund.sql);
         RefundJobsRecord row = refund.row;
         Fence expired = refund.currentFence();
         var granted = new Fence(row.getId(), new Attempt(row.getAttempt() + 1), claimId);

@@ -4,7 +4,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
@@ -109,14 +108,14 @@ public final class FencedCalls {
             if (refusal != null) {
                 return stopCall(claimed, refusal, read);
             }
-            return kind == NextAction.SEND ? beginSend(claimed, fence, read, request) : beginLookUp(claimed);
+            return kind == NextAction.SEND ? beginSend(claimed, read, request) : beginLookUp(claimed);
         });
         transactions.report(new MetricEvent.ProviderCallRequested(answer));
         return answer;
     }
 
     private TransactionResult<BeginAnswer> beginSend(
-            ClaimedRefund claimed, Fence fence, PaymentRead read, Function<SendRequest, @Nullable String> request) {
+            ClaimedRefund claimed, PaymentRead read, Function<SendRequest, @Nullable String> request) {
         LockedRefund refund = claimed.refund;
         String text;
         try {
@@ -128,18 +127,15 @@ public final class FencedCalls {
         if (text == null) {
             return stopCall(claimed, new Refused(StopReason.REQUEST_ALTERED), read);
         }
-        Witnesses.rememberSendOnCommit(
-                refund.sql, refund.history().lostCommits().epoch(), fence.claimId());
+
         return claimed.beginSend(text) ? TransactionResult.commit(new Begun(refund.sendRequest())) : superseded();
     }
 
     private static TransactionResult<BeginAnswer> beginLookUp(ClaimedRefund claimed) {
-        Transactions.skipLostCommitCounter(claimed.refund.sql);
         return claimed.beginLookUp() ? TransactionResult.commit(new Begun(claimed.refund.sendRequest())) : superseded();
     }
 
     private static TransactionResult<BeginAnswer> stopCall(ClaimedRefund claimed, Refused refusal, PaymentRead read) {
-        Transactions.skipLostCommitCounter(claimed.refund.sql);
         Duration retryAfter =
                 Backoff.retryAfter(read instanceof PaymentRead.NoAnswer missing ? missing.notSent() : null);
         return claimed.stopCall(refusal, retryAfter) ? TransactionResult.commit(refusal) : superseded();
@@ -183,7 +179,7 @@ public final class FencedCalls {
     }
 
     /**
-     * Stores the reply for a refund that a failover has lost. It is matched to the refund if the caller repeats its request. Idempotent.
+     * Stores the reply for a refund that the database has lost. It is matched to the refund if the caller repeats its request. Idempotent.
      */
     public void storeReplyOfLostRefund(SendRequest send, CallResult result) {
         if (result.reply() == null) {

@@ -113,9 +113,6 @@ public final class FencedWrites {
         ProviderContract contract = contract(refund);
         refund.row.setNotBefore(earliestLookUpAt(refund, contract));
         Decision decision = policy.decide(refund, contract);
-        if (RefundPolicy.areLostCommitsRuledOut(refund.facts(), contract)) {
-            refund.markNoSendLost();
-        }
 
         Instant leaseUntil = refund.row.getLeaseUntil();
         if (!apply(claimed, decision, contract)) {

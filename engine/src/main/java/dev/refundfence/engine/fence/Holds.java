@@ -1,6 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
@@ -10,12 +9,10 @@ import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -23,28 +20,18 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sets and lifts holds ({@link SendRules#findHold}). A held refund is {@code ready} without a due time, and waits for something like an
  * approval or the end of a dispute. A hold only spares workers useless attempts: the check before each send would refuse the refund anyway.
- * Thread-safe.
  */
 public final class Holds {
 
-    private final Transactions transactions;
-    private final WaitingRefunds.GroupScans heldRefundScan =
-            new WaitingRefunds.GroupScans(group -> group.waitsFor() instanceof WaitsFor.Held);
-
-    public Holds(Transactions transactions) {
-        this.transactions = transactions;
-    }
+    private Holds() {}
 
     /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: not its own, its batch's, or its requester's alone. */
     public static boolean lacksApproval(LockedRefund refund) {
@@ -172,9 +159,7 @@ public final class Holds {
         if (row.getNextAction() != NextAction.SEND) {
             return null;
         }
-        if (SendRules.isHeldForWebhookGap(refund.facts())) {
-            return HoldReason.WEBHOOK_GAP;
-        }
+
         // A refund with a requested cancel is not held, because a worker must pick it up to complete the cancel.
         if (refund.history().isCancelRequested()) {
             return null;
@@ -191,20 +176,5 @@ public final class Holds {
                         lacksApproval,
                         disputed)
                 : null;
-    }
-
-    /**
-     * Re-evaluates holds after a database failover: those for possibly lost webhooks, once operators have accepted that loss, and others
-     * whose lifting the failover may have lost. Each call continues where the last one ended, and takes at most {@code limit} refunds per
-     * kind of hold and provider. Returns the ids of the refunds that changed.
-     */
-    public List<Long> reevaluateAfterFailover(int limit) {
-        Condition isHeldForWebhookGap = REFUND_JOBS.WAITS_FOR.eq(new WaitsFor.Held(HoldReason.WEBHOOK_GAP));
-        Condition mayBeObsolete = DSL.or(
-                isHeldForWebhookGap.andNot(LostCommits.hasUnacceptedWebhookLoss(REFUND_JOBS.PROVIDER)),
-                LostCommits.MAY_HAVE_LOST_SEND.andNot(isHeldForWebhookGap));
-        return transactions.read(sql -> heldRefundScan.next(sql, mayBeObsolete, limit)).stream()
-                .filter(id -> transactions.write(sql -> setOrLift(LockedRefund.lock(sql, id))))
-                .toList();
     }
 }

@@ -11,8 +11,7 @@ import dev.refundfence.provider.ProviderOutcome;
  * <p>For example, Adyen receives a refund of 45.00, and then refuses it by webhook because the balance is too low. After the top-up, the
  * same key would only get Adyen's first reply again, and Stripe likewise repeats a refusal for a day. Such a key is used up: nothing was
  * paid under it, and nothing can be. So the refund's next send gets the {@linkplain ProviderKey#next next key}. The key is kept while
- * a send with it has no known outcome. After a database failover the next key may have been used already: see
- * {@link dev.refundfence.engine.trust.rules.DatabaseTrust.LostKeys}.
+ * a send with it has no known outcome.
  *
  * <p>A refund that operators send without its reversal gets the next key too, because a provider refuses a known key with other parameters.
  */
@@ -48,8 +47,7 @@ final class KeyRenewal {
     }
 
     private static boolean mayRefundHaveBeenPaid(LockedRefund refund) {
-        return refund.facts().trust().mayHaveLostSend()
-                || !refund.history().unread().isEmpty()
+        return !refund.history().unread().isEmpty()
                 || refund.outflows().stream().anyMatch(Outflow::lowersBalance);
     }
 }

@@ -20,7 +20,7 @@ final class Lanes {
             if (refund.history().mayCurrentKeyHavePaid()) {
                 return Lane.RESEND;
             }
-            return row.getBulk() && !row.getCancelRequested() ? Lane.BULK : Lane.SINGLE;
+            return row.getBulk() ? Lane.BULK : Lane.SINGLE;
         }
         return row.getProviderRefundId() != null && refund.history().unread().isEmpty() ? Lane.POLL : Lane.LOOK_UP;
     }

@@ -19,8 +19,8 @@ import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
-import dev.refundfence.engine.types.ProposalKind;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SendRequest;
@@ -59,7 +59,7 @@ public final class LockedRefund {
         this.sql = payment.sql;
         this.payment = payment;
         this.row = row;
-        this.history = RefundHistoryReader.read(sql, row, payment.row());
+        this.history = RefundHistoryReader.read(sql, row);
     }
 
     /** Null if the caller has no refund with this key. */
@@ -211,7 +211,7 @@ public final class LockedRefund {
     }
 
     /** What operators have proposed in the refund's present review, and neither applied nor rejected. */
-    List<ProposalKind> unrejectedProposals() {
+    List<Resolution> unrejectedProposals() {
         return sql.select(REVIEW_RESOLUTIONS.RESOLUTION)
                 .from(REVIEW_RESOLUTIONS)
                 .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.ATTEMPT.eq(row.getAttempt()))
@@ -348,18 +348,5 @@ public final class LockedRefund {
 
     IllegalStateException changedUnderLock() {
         return new IllegalStateException("refund " + Jobs.key(row) + " changed under its lock; nothing is written");
-    }
-
-    /** Notes on the row that no failover so far has lost a send of the refund. */
-    void markNoSendLost() {
-        row.setDoubtClearedEpoch(history.lostCommits().epoch());
-    }
-
-    /** Doubts again whether a failover lost a send. For a corrected payment id: the send was looked for only under the old id. */
-    public void unmarkNoSendLost() {
-        if (row.getDoubtClearedEpoch() > 0) {
-            row.setDoubtClearedEpoch(0L);
-            saveSchedule();
-        }
     }
 }

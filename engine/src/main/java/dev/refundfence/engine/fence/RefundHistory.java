@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -10,9 +8,7 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderEvent;
@@ -39,24 +35,20 @@ import org.jspecify.annotations.Nullable;
  * @param now the database's time
  * @param claims oldest first
  */
-public record RefundHistory(
-        RefundJobsRecord row,
-        Instant now,
-        Pauses pauses,
-        LostCommits lostCommits,
-        List<Claim> claims,
-        Evidence evidence) {
+public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, List<Claim> claims, Evidence evidence) {
 
     /**
      * What the refund's provider and batch allow.
      *
-     * @param providerPauseReason null unless sends to the provider are paused
+     * @param providerPauseReason null unless sends to the provider are paused, or recovery mode is on
      * @param changedAt when sends to the provider, or those of the batch, were last paused or resumed; null if never
+     * @param lastDataLossAt see {@link DataLossReview}; null if the database has never lost data
      */
     record Pauses(
             @Nullable String providerPauseReason,
             BatchGate batchGate,
-            @Nullable Instant changedAt) {}
+            @Nullable Instant changedAt,
+            @Nullable Instant lastDataLossAt) {}
 
     /** A row of {@code refund_attempts}. */
     record Claim(
@@ -74,19 +66,16 @@ public record RefundHistory(
      * call in flight may be stored during the read even then, unless the refund is locked too.
      */
     public static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
-        PaymentsRecord payment =
-                sql.fetchSingle(PAYMENTS, PaymentTables.isPayment(job.getCaller(), job.getPaymentId()));
-        return RefundHistoryReader.read(sql, job, payment);
+        return RefundHistoryReader.read(sql, job);
     }
 
     /** As {@link #read}, for display, of one caller's refunds in their order. The statements do not grow with the number of refunds. */
-    public static List<RefundHistory> readAll(
-            DSLContext sql, List<RefundJobsRecord> jobs, Map<String, PaymentsRecord> paymentsById) {
-        return RefundHistoryReader.readAll(sql, jobs, paymentsById);
+    public static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
+        return RefundHistoryReader.readAll(sql, jobs);
     }
 
     RefundHistory with(List<Claim> newClaims, Evidence newEvidence) {
-        return new RefundHistory(row, now, pauses, lostCommits, newClaims, newEvidence);
+        return new RefundHistory(row, now, pauses, newClaims, newEvidence);
     }
 
     /** A copy of the stored row. */
@@ -108,36 +97,31 @@ public record RefundHistory(
     /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */
     @Nullable
     String pauseReason() {
-        if (pauses.providerPauseReason() != null || row.getCancelRequested()) {
+        if (pauses.providerPauseReason() != null) {
             return pauses.providerPauseReason();
         }
         if (pauses.batchGate() == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
             return "batch " + row.getBatchId() + " is paused";
         }
-        // An unsent refund of a cancelled batch waits here until its next claim closes it. If a failover may have lost
-        // its send, it is not paused, because the provider must first be asked whether it has paid.
-        return isCancelRequested()
-                        && row.getFirstSentAt() == null
-                        && facts().trust().allowsCancel()
+        // An unsent refund of a cancelled batch waits here until its next claim closes it.
+        return isCancelRequested() && row.getFirstSentAt() == null
                 ? "batch " + row.getBatchId() + " is cancelled"
                 : null;
     }
 
     /**
-     * Whether the refund is to be cancelled as soon as that is safe: it has its own cancel request, or its batch is cancelled and no send
-     * can have paid it.
+     * Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it.
      */
     boolean isCancelRequested() {
-        return row.getCancelRequested() || (pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid());
+        return pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid();
     }
 
     /**
-     * Whether operators' decisions treat the refund as cancelled: its cancel is stored as requested, or it is an unsent refund in review
+     * Whether operators' decisions treat the refund as cancelled: it is an unsent refund in review
      * whose batch is cancelled. The batch's runner closes such a refund only a moment later, and a decision may come first.
      */
     public boolean isCancelledForOperators() {
-        return row.getCancelRequested()
-                || (facts().isBatchCancelled() && row.getFirstSentAt() == null && row.getReviewReason() != null);
+        return facts().isBatchCancelled() && row.getFirstSentAt() == null && row.getReviewReason() != null;
     }
 
     /** The observation with this id, which must be about this refund. */
@@ -169,8 +153,6 @@ public record RefundHistory(
                 firstSentAt,
                 calls,
                 pauses.changedAt(),
-                // After a retryable failure the next send gets a new key, which has no first send yet.
-                lostCommits.trust(row, () -> hasRetryableFailure() ? null : firstSentAt, now),
                 Waits.waitOfStoppedCalls(row),
                 row.getFirstSentAt(),
                 pauses.batchGate() == BatchGate.CANCELLED);

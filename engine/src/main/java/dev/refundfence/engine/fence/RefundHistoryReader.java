@@ -1,26 +1,24 @@
 package dev.refundfence.engine.fence;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
+import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.fence.evidence.OutcomeColumns;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.fence.rules.Wait;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
@@ -36,6 +34,7 @@ import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Record;
 import org.jooq.Table;
+import org.jspecify.annotations.Nullable;
 
 /** The queries behind a {@link RefundHistory}, one for each of its parts. None takes a lock. */
 final class RefundHistoryReader {
@@ -51,24 +50,21 @@ final class RefundHistoryReader {
             PROVIDER_OBSERVATIONS.REPLAYED,
             PROVIDER_OBSERVATIONS.IS_PROOF);
 
+    private static final Field<Boolean> IS_RECOVERY_MODE_ON = RecoveryMode.IS_ON.as("is_recovery_mode_on");
+
     private RefundHistoryReader() {}
 
-    static RefundHistory read(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
-        // The clock comes before LostCommits, which tests whether this instance may still send. If it may, the time
-        // that is recorded for a send lies within that permission.
+    static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         Record controls = controls(sql, job);
-        LostCommits lostCommits = LostCommits.read(sql, payment);
         return new RefundHistory(
                 job,
                 controls.get(DatabaseClock.NOW),
                 pauses(job, controls, batchesOf(sql, List.of(job))),
-                lostCommits,
                 claims(sql, job),
                 evidence(sql, job));
     }
 
-    static List<RefundHistory> readAll(
-            DSLContext sql, List<RefundJobsRecord> jobs, Map<String, PaymentsRecord> paymentsById) {
+    static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
         if (jobs.isEmpty()) {
             return List.of();
         }
@@ -80,18 +76,13 @@ final class RefundHistoryReader {
                 .fetchGroups(REFUND_ATTEMPTS.JOB_ID, RefundHistoryReader::toClaim);
         Map<Long, List<Record>> observations = observationsByRefund(sql, ids);
         Map<String, Record> controlsByProvider = new HashMap<>();
-        Map<String, LostCommits> lostCommitsByProvider = new HashMap<>();
         List<RefundHistory> histories = new ArrayList<>();
         for (RefundJobsRecord job : jobs) {
-            PaymentsRecord payment = Objects.requireNonNull(paymentsById.get(job.getPaymentId()));
-            Record controls = controlsByProvider.computeIfAbsent(payment.getProvider(), first -> controls(sql, job));
-            LostCommits lostCommits = lostCommitsByProvider.computeIfAbsent(
-                    payment.getProvider(), first -> LostCommits.read(sql, payment));
+            Record controls = controlsByProvider.computeIfAbsent(job.getProvider(), first -> controls(sql, job));
             histories.add(new RefundHistory(
                     job,
                     controls.get(DatabaseClock.NOW),
                     pauses(job, controls, batches),
-                    lostCommits.forPaymentAtSameProvider(payment),
                     claims.getOrDefault(job.getId(), List.of()),
                     toEvidence(job, observations.getOrDefault(job.getId(), List.of()))));
         }
@@ -117,11 +108,13 @@ final class RefundHistoryReader {
                         PROVIDER_CONTROLS.SENDS_PAUSED,
                         PROVIDER_CONTROLS.PAUSE_REASON,
                         PROVIDER_CONTROLS.CHANGED_AT,
-                        PROVIDER_CONTROLS.BREAKER_PROBE_AT)
-                .from(PAYMENTS)
+                        PROVIDER_CONTROLS.BREAKER_PROBE_AT,
+                        IS_RECOVERY_MODE_ON,
+                        RECOVERY_STATE.CHANGED_AT,
+                        RECOVERY_STATE.LAST_DATA_LOSS_AT)
+                .from(RECOVERY_STATE)
                 .leftJoin(PROVIDER_CONTROLS)
-                .on(PROVIDER_CONTROLS.PROVIDER.eq(PAYMENTS.PROVIDER))
-                .where(PaymentTables.isPayment(job.getCaller(), job.getPaymentId()))
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(job.getProvider()))
                 .fetchSingle();
     }
 
@@ -140,25 +133,33 @@ final class RefundHistoryReader {
     }
 
     private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls, Map<Long, Record> batches) {
-        String pauseReason = Boolean.TRUE.equals(controls.get(PROVIDER_CONTROLS.SENDS_PAUSED))
-                ? Objects.requireNonNullElse(controls.get(PROVIDER_CONTROLS.PAUSE_REASON), "sends_paused")
-                : null;
-        Instant changedAt = controls.get(PROVIDER_CONTROLS.CHANGED_AT);
+        Instant changedAt = later(controls.get(PROVIDER_CONTROLS.CHANGED_AT), controls.get(RECOVERY_STATE.CHANGED_AT));
         // An open circuit breaker keeps a send from being retried, as a pause does, so each of its probes restarts the
         // time limit for retries. The long waits, such as that for a capture, keep their limits.
-        Instant probeAt = controls.get(PROVIDER_CONTROLS.BREAKER_PROBE_AT);
-        if (probeAt != null && isRetryingSend(job) && (changedAt == null || changedAt.isBefore(probeAt))) {
-            changedAt = probeAt;
+        if (isRetryingSend(job)) {
+            changedAt = later(changedAt, controls.get(PROVIDER_CONTROLS.BREAKER_PROBE_AT));
         }
         BatchGate gate = BatchGate.OPEN;
         if (job.getBatchId() != null) {
             Record batch = Objects.requireNonNull(batches.get(job.getBatchId()));
             gate = LowerCaseEnum.parse(BatchGate.class, batch.get(BatchGate.OF_BATCH));
-            if (changedAt == null || changedAt.isBefore(batch.get(BATCHES.CHANGED_AT))) {
-                changedAt = batch.get(BATCHES.CHANGED_AT);
-            }
+            changedAt = later(changedAt, batch.get(BATCHES.CHANGED_AT));
         }
-        return new RefundHistory.Pauses(pauseReason, gate, changedAt);
+        return new RefundHistory.Pauses(
+                pauseReason(controls), gate, changedAt, controls.get(RECOVERY_STATE.LAST_DATA_LOSS_AT));
+    }
+
+    private static @Nullable String pauseReason(Record controls) {
+        if (controls.get(IS_RECOVERY_MODE_ON)) {
+            return "recovery_mode";
+        }
+        return Boolean.TRUE.equals(controls.get(PROVIDER_CONTROLS.SENDS_PAUSED))
+                ? Objects.requireNonNullElse(controls.get(PROVIDER_CONTROLS.PAUSE_REASON), "sends_paused")
+                : null;
+    }
+
+    private static @Nullable Instant later(@Nullable Instant one, @Nullable Instant other) {
+        return one == null || (other != null && other.isAfter(one)) ? other : one;
     }
 
     private static boolean isRetryingSend(RefundJobsRecord job) {

@@ -11,6 +11,7 @@ import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
@@ -46,8 +47,7 @@ final class SendFactsReader {
         RefundFacts facts = history.facts();
         RefundFacts.Call claim = history.claims().getLast().call();
         boolean isSend = claim.kind() == NextAction.SEND;
-        PaymentBooks books =
-                isSend && facts.trust().needsAllRefundsLoaded() ? refund.payment.allBooks() : refund.books();
+        PaymentBooks books = refund.books();
         return new SendFacts(
                 history.now(),
                 contract,
@@ -65,7 +65,7 @@ final class SendFactsReader {
                         facts,
                         Holds.lacksApproval(refund),
                         history.isCancelRequested(),
-                        row.getApprovalRequired() || history.wasInReview() || row.getDoubtClearedEpoch() > 0,
+                        row.getApprovalRequired() || history.wasInReview(),
                         history.wasInReview() ? overruledStopReasons(refund) : Set.of()),
                 new SendFacts.Payment(
                         books,
@@ -95,6 +95,7 @@ final class SendFactsReader {
                 .and(REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND_AGAIN))
                 .and(REVIEW_RESOLUTIONS.APPLIED_AT.isNotNull())
                 .and(REFUND_ATTEMPTS.STOP_REASON.isNotNull())
+                .and(REFUND_ATTEMPTS.ENDED_AS.eq(TransitionCause.REVIEW))
                 .and(correctedAt == null ? DSL.noCondition() : REFUND_ATTEMPTS.CLAIMED_AT.gt(correctedAt))
                 .fetchSet(REFUND_ATTEMPTS.STOP_REASON);
     }

@@ -10,8 +10,8 @@ import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.RecentCommits;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.db.Witnesses;
 import dev.refundfence.engine.fence.rules.RefundTransitions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
@@ -23,7 +23,6 @@ import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.Set;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +37,6 @@ public final class Transitions {
 
     private static final int MAX_REASON_LENGTH = 500;
     private static final int MAX_ACTOR_LENGTH = 128;
-
-    // The class Witnesses detects commits that a database failover has lost. For these frequent causes it later looks
-    // for the row in refund_transitions, which costs no extra write. Any other transition, such as a cancel, may forbid
-    // a send, so its commit raises a counter that is checked before every send.
-    private static final Set<TransitionCause> CAUSES_CHECKED_BY_HISTORY_ROW = Set.of(
-            TransitionCause.ACCEPTED, TransitionCause.CLAIMED, TransitionCause.RESCHEDULED, TransitionCause.COMPLETED);
 
     private Transitions() {}
 
@@ -173,11 +166,8 @@ public final class Transitions {
                 .returningResult(REFUND_TRANSITIONS.ID)
                 .fetchSingle()
                 .value1();
-        // The transaction that accepts a batch's lines also changes the batch, so it must raise the counter.
-        boolean isNewBatchLine = from == null && row.getBatchId() != null;
-        if (!isNewBatchLine && CAUSES_CHECKED_BY_HISTORY_ROW.contains(transition.cause())) {
-            Witnesses.rememberTransitionOnCommit(sql, id, row.getUpdatedAt());
-        }
+        RecentCommits recentCommits = Transactions.of(sql).recentCommits();
+        Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
             OutboxWriter.publish(sql, transition.event(), row, PaymentTables.paidAmountToldToCaller(row));
             if (from != null && from != transition.to()) {

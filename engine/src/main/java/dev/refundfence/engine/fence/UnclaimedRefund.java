@@ -5,11 +5,10 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.fence.rules.RefundPolicy;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 
@@ -37,6 +36,13 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(next, TransitionCause.REOPENED, reason);
     }
 
+    void reviewAfterDataLoss() {
+        refund.row.setReviewReason(ReviewReason.DATA_LOSS);
+        refund.row.setPendingReason(reason);
+        Waits.set(refund.row, new WaitsFor.Review(ReviewReason.DATA_LOSS), refund.now());
+        move(TransitionCause.DATA_LOSS);
+    }
+
     void markReturned() {
         move(TransitionCause.RETURNED);
     }
@@ -57,14 +63,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     /** Ends the review with a send, which is due at once and must pass every check again. */
-    public void sendAgain(ProviderContract contract) {
-        // The operators have decided to send although a failover may have lost the record of an earlier send.
-        // Drop that suspicion only if it was the review's reason and more look-ups can tell nothing; a second
-        // failover would require new ones.
-        if (refund.row.getReviewReason() == ReviewReason.LOST_COMMITS
-                && RefundPolicy.areLookUpsForLostSendExhausted(refund.facts(), contract)) {
-            refund.markNoSendLost();
-        }
+    public void sendAgain() {
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_again");
     }
 

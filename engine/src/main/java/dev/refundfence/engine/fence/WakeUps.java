@@ -117,7 +117,6 @@ public final class WakeUps implements PaymentListener {
             return switch (hold) {
                 case APPROVAL -> sameDebt.hasLostDisputeSinceAcceptance();
                 case DISPUTED -> !disputed || sameDebt.hasLostDisputeSinceAcceptance();
-                case WEBHOOK_GAP -> false;
             };
         }
 
@@ -145,10 +144,7 @@ public final class WakeUps implements PaymentListener {
         }
 
         private void endReviewIfCauseIsGone(LockedRefund refund, ReviewReason review) {
-            var sameDebt = new SameDebt(
-                    books,
-                    books.refund(refund.row.getId()),
-                    refund.facts().trust().loss());
+            SameDebt sameDebt = books.sameDebt(books.refund(refund.row.getId()));
             List<RefundHistory.Claim> claims = refund.history().claims();
             StopReason stop = claims.isEmpty() ? null : claims.getLast().call().stopReason();
             boolean isRefusalOver = isRefusalOver(refund.history(), review, sameDebt);
@@ -174,7 +170,6 @@ public final class WakeUps implements PaymentListener {
 
         private boolean mayBePaidAnotherWay(LockedRefund refund, SameDebt sameDebt) {
             return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty()
-                    || sameDebt.mayRepeatUnpaidRefundAfterFailover()
                     // Operators who have mistyped a transfer of 30.00 dismiss it, and then record the right one.
                     || books.outflows().stream()
                             .anyMatch(outflow -> outflow.kind() == OutflowKind.TRANSFER && !outflow.lowersBalance())

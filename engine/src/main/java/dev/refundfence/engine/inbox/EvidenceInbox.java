@@ -227,11 +227,7 @@ public final class EvidenceInbox {
      */
     public void store(Origin origin, PaymentHint hint) {
         transactions.write(sql -> {
-            // If the report stores nothing new, losing this commit in a failover is harmless, so skip the work that
-            // detects it.
-            if (!applyPaymentHint(sql, origin, hint)) {
-                Transactions.skipLostCommitCounter(sql);
-            }
+            applyPaymentHint(sql, origin, hint);
             return true;
         });
     }
@@ -271,13 +267,12 @@ public final class EvidenceInbox {
         }
     }
 
-    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. Returns whether anything was stored. */
-    private static boolean applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
+    /** Applies the hint to the payments that it names, or has unregistered ones fetched later.  */
+    private static void applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());
-        boolean stored = false;
         for (LockedPayment payment : payments) {
-            stored |= Outflows.applyPaymentHint(payment, origin, hint);
+            Outflows.applyPaymentHint(payment, origin, hint);
         }
         // The payment is not registered yet. Usually it is fetched from the provider before its first refund is sent,
         // which shows the money reported here. But that fetch may be skipped for a provider whose webhooks are trusted,
@@ -286,9 +281,7 @@ public final class EvidenceInbox {
             hint.providerPaymentIds()
                     .forEach(id -> PaymentReads.requestOnceRegistered(
                             sql, new Payment.ProviderRef(origin.provider(), origin.account(), id)));
-            return true;
         }
-        return stored;
     }
 
     /** Stores a dispute's report, and blocks or releases unsent refunds. Returns whether it updated a registered payment. Idempotent. */
@@ -345,18 +338,7 @@ public final class EvidenceInbox {
             if (reported == null) {
                 EvidenceApplier.applyReport(refund, outcome, event.reply(), origin);
             } else {
-                boolean isKnown = EvidenceApplier.applyReport(sql, refund, reported, origin, outcome)
-                        .isUnchanged();
-                // Most webhooks repeat a recorded success. Losing such a commit in a failover is harmless, so skip the
-                // work that detects lost commits.
-                if (isKnown
-                        && refund.state().isClosed()
-                        && !refund.payment.hasUnwrittenChanges()
-                        && event.reply().hint() == null
-                        && reported.status() == ReportedRefund.Status.SUCCEEDED
-                        && origin.grade() == Origin.Grade.HINT) {
-                    Transactions.skipLostCommitCounter(sql);
-                }
+                EvidenceApplier.applyReport(sql, refund, reported, origin, outcome);
             }
         }
         // Apply what the webhook says about the payment, such as its refunded total. If the webhook only names a refund
@@ -369,8 +351,8 @@ public final class EvidenceInbox {
 
     /**
      * Turns a webhook that gives only a refund's id into a report of unknown status, so that the refund is looked up. Returns null unless
-     * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key a
-     * failover has erased from our database.
+     * that refund lowers a payment's balance in our records. For example, Adyen reports the reversal of a refund whose idempotency key our
+     * database has lost.
      */
     private static @Nullable ReportedRefund lookUpTriggerIfPaidOut(
             DSLContext sql, Origin origin, ProviderEvent.RefundRef about) {

@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.db.RollingScan;
@@ -14,15 +15,19 @@ import dev.refundfence.engine.fence.EvidenceApplier;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jooq.Condition;
+import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
 import org.jooq.impl.DSL;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Matches <em>orphans</em>, the provider reports that matched no refund when they came, to refunds that have become known since, by our
@@ -138,17 +143,61 @@ public final class OrphanMatcher {
         }
     }
 
+    /**
+     * The amount of a refund of this payment that the provider has reported under this idempotency key, before we stored any request with
+     * that key; null if there is none, or if it has failed. This happens if the database has lost the request, or if an earlier installation
+     * has sent it.
+     */
+    public static @Nullable Long findUnmatchedRefundMinor(DSLContext sql, PaymentsRecord payment, ProviderKey key) {
+        // Such a refund counts as external money, so an ordinary payment needs no query.
+        if (payment.getOutsideMinor() == 0) {
+            return null;
+        }
+        return sql.select(OUTFLOWS.AMOUNT_MINOR)
+                .from(PROVIDER_OBSERVATIONS)
+                .join(OUTFLOWS)
+                .on(OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID))
+                .where(isOrphanWithKey(payment.getProvider(), payment.getProviderAccount(), key.value()))
+                .and(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
+                .and(OUTFLOWS.JOB_ID.isNull())
+                .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED))
+                .limit(1)
+                .fetchOne(OUTFLOWS.AMOUNT_MINOR);
+    }
+
+    /** Matches the orphans with a new refund's idempotency key to that refund, which is then looked up instead of sent. */
+    public static void matchByProviderKey(LockedRefund refund) {
+        RefundJobsRecord row = refund.row();
+        matchAll(refund, isOrphanWithKey(row.getProvider(), row.getProviderAccount(), row.getProviderKey()));
+    }
+
+    private static Condition isOrphanWithKey(String provider, String account, String providerKey) {
+        return isOrphanOfAccount(provider, account).and(PROVIDER_OBSERVATIONS.PROVIDER_KEY.eq(providerKey));
+    }
+
+    private static Condition isOrphanOfAccount(String provider, String account) {
+        return DSL.and(
+                PROVIDER_OBSERVATIONS.PROVIDER.eq(provider),
+                PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(account),
+                PROVIDER_OBSERVATIONS.JOB_ID.isNull());
+    }
+
     /** Matches the orphans with this refund id to {@code refund}. */
     static void matchByProviderRefundId(LockedRefund refund, String providerRefundId) {
+        RefundJobsRecord row = refund.row();
+        matchAll(
+                refund,
+                isOrphanOfAccount(row.getProvider(), row.getProviderAccount())
+                        .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId)));
+    }
+
+    private static void matchAll(LockedRefund refund, Condition which) {
         List<Long> orphans = refund.sql
                 .select(PROVIDER_OBSERVATIONS.ID)
                 .from(PROVIDER_OBSERVATIONS)
                 .leftAntiJoin(OBSERVATION_MATCHES)
                 .on(OBSERVATION_MATCHES.OBSERVATION_ID.eq(PROVIDER_OBSERVATIONS.ID))
-                .where(PROVIDER_OBSERVATIONS.PROVIDER.eq(refund.row().getProvider()))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_ACCOUNT.eq(refund.row().getProviderAccount()))
-                .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(providerRefundId))
-                .and(PROVIDER_OBSERVATIONS.JOB_ID.isNull())
+                .where(which)
                 .fetch(PROVIDER_OBSERVATIONS.ID);
         orphans.forEach(id -> EvidenceApplier.onNewObservation(refund, refund.matchObservation(id)));
     }

@@ -10,7 +10,6 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.schema.tables.records.ActsAloneRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -54,12 +53,7 @@ public record AloneLimits(Map<String, Long> perPayment, Map<String, Long> perDay
 
     private Function<PaymentsRecord, AloneAllowance> allowances(
             DSLContext sql, List<PaymentsRecord> payments, Instant now) {
-        LostCommits lost = LostCommits.read(sql, payments.getFirst());
-        Instant lostUntil = lost.lostUntil();
-        // A failover may have lost a part of today's totals.
-        if (lost.check().mayLackCommits() || (lostUntil != null && !lostUntil.isBefore(dayOf(now)))) {
-            return any -> NOTHING;
-        }
+
         Map<String, Long> usedToday = sql.fetch(
                         DAILY_TOTALS_ALONE,
                         DAILY_TOTALS_ALONE.CURRENCY.in(perDay.keySet()),

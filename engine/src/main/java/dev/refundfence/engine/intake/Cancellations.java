@@ -5,6 +5,8 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;
 import dev.refundfence.engine.db.OperatorActions.ActionTarget;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.RecoveryMode;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.LockedRefund;
@@ -22,7 +24,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Cancels refunds that cannot have been paid. Thread-safe. */
+/** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. Thread-safe. */
 public final class Cancellations {
     private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
@@ -34,6 +36,7 @@ public final class Cancellations {
     /** Cancels a refund if {@link CancelRule#canCallerCancel} allows it. Idempotent, also after a {@link CommitUnknownException}. */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
+            RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
             return refund == null ? TransactionResult.rollBack(new NotFound()) : cancel(refund, CancelRule::cancel);
         });
@@ -45,6 +48,7 @@ public final class Cancellations {
      */
     public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
         return transactions.run(sql -> {
+            RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null
                     || refund.row().getRequestedBy() == null
@@ -61,13 +65,7 @@ public final class Cancellations {
 
     private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, Consumer<LockedRefund> close) {
         if (!CancelRule.canCallerCancel(refund)) {
-            CancelAnswer answer = answerWhenNotCancellable(refund);
-            // A repeated cancel commits although it changes nothing. Each commit raises a counter, which we remember in
-            // order to notice when a failover loses the commit. If the first cancel's COMMIT went unanswered, its
-            // counter was not remembered, so the repeat's counter must protect the cancel.
-            return answer instanceof Cancelled || CancelRule.requestCancelIfSendMayBeLost(refund)
-                    ? TransactionResult.commit(answer)
-                    : TransactionResult.rollBack(answer);
+            return TransactionResult.rollBack(answerWhenNotCancellable(refund));
         }
         close.accept(refund);
         return TransactionResult.commit(new Cancelled(refund.status()));

@@ -65,21 +65,7 @@ public final class PaymentIntake {
      * @param history null if the payment has no earlier refunds
      */
     public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
-        RegisterAnswer answer = insertOrUpdate(payment, history);
-        if (history != null) {
-            publishCountIfAnyTransfer(history.declared());
-        }
-        return answer;
-    }
 
-    /** No provider knows of a transfer of 80.00, so only Temporal's count shows that a failover has lost its declaration. */
-    void publishCountIfAnyTransfer(List<EarlierRefund> declared) {
-        if (declared.stream().anyMatch(EarlierRefund::wasPaidAnotherWay)) {
-            transactions.witnesses().publishTransferCount();
-        }
-    }
-
-    private RegisterAnswer insertOrUpdate(Payment payment, @Nullable DeclaredHistory history) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
                 return writeRefusingHistoryConflicts(
@@ -217,9 +203,6 @@ public final class PaymentIntake {
                     RefusalCode.AMOUNT_INVALID,
                     "captured_minor must cover what has left the payment or is being sent; it is " + missing
                             + " too low");
-        }
-        if (!wrong.providerRef().equals(right.providerRef()) || !hasSameSeller(wrong, right)) {
-            lockRefunds(locked, REFUND_JOBS.CLOSED_AT.isNull()).forEach(LockedRefund::unmarkNoSendLost);
         }
 
         OperatorActions.record(

@@ -15,15 +15,14 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
-import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.TransitionCause;
@@ -244,17 +243,9 @@ public final class RefundIntake {
      *
      * @param operator the operator who uploaded it; null if the caller did
      * @param isApproved whether an approver has approved the batch, and with it each of its refunds
-     * @param mayHaveRunBeforeFailover whether its lines may have been accepted and sent before, in commits that a failover has lost
-     * @param isCancelled whether the batch is cancelled. Its lines are then accepted only to ask the provider whether they were sent before
-     *     a failover, so the daily limit does not apply
      */
     public record BatchTerms(
-            long id,
-            Instant uploadedAt,
-            @Nullable String operator,
-            boolean isApproved,
-            boolean mayHaveRunBeforeFailover,
-            boolean isCancelled) {}
+            long id, Instant uploadedAt, @Nullable String operator, boolean isApproved) {}
 
     /**
      * A batch line, with the provider's id of its payment and the id of that payment's newest refund (or 0), both as they were when the
@@ -304,7 +295,7 @@ public final class RefundIntake {
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(
                         sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
-        return refusal == null
+        return refusal == null || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null)
                 ? limits.refuseIfAloneOverLimit(request)
                 : batchLineRefusal(refusal, payment, earlierMinor);
     }
@@ -393,7 +384,7 @@ public final class RefundIntake {
         return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
-    /** Why the payment's balance speaks against the request, whatever a failover may have lost; null if it does not. */
+    /** Why the payment's balance speaks against the request; null if it does not. */
     private static @Nullable RefusalCode balanceRefusal(LockedPayment payment, ValidRefundRequest request) {
         return request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor())
                 ? RefusalCode.BALANCE_CHANGED
@@ -436,19 +427,16 @@ public final class RefundIntake {
     }
 
     /**
-     * Whether a request that would be refused for the balance may repeat one that a database failover has lost. The lost
-     * refund may have been paid, and now lower the balance as somebody else's refund. Refusing would
-     * tell the caller that it is unpaid, so it is accepted. The check before each send still stops a refund that does not fit.
-     *
-     * <p>The payment's other refunds prove nothing. For example, a lost send has paid 30.00 of 100.00, and a new request has since reserved
-     * all 100.00. Or an older refund of 100.00 had failed, and that is lost too.
+     * The amount that the provider has already refunded under this request's idempotency key; null if we have heard of none. Such a request
+     * is accepted whatever the balance, and is looked up. For example, a payment of 100.00 is refunded in full, and the request is repeated
+     * to a database that has only seen the webhook. Nothing is left, but "failed" would tell the caller that the customer is unpaid.
      */
-    private static boolean mayRepeatRequestLostInFailover(
-            LockedPayment payment, long amountMinor, @Nullable String operator, @Nullable BatchContext batch) {
-        return (batch != null && batch.terms().mayHaveRunBeforeFailover())
-                || (operator == null
-                        && amountMinor <= payment.row().getCapturedMinor()
-                        && LostCommits.mayHaveLostRequest(payment.sql, payment.lockedAt));
+    public @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {
+        ProviderContract contract = contracts.apply(payment.getProvider());
+        return contract == null
+                ? null
+                : OrphanMatcher.findUnmatchedRefundMinor(
+                        sql, payment, contract.key().keyOf(key));
     }
 
     /** A request with its amount. {@code refusalOfAll}: why "all" has no amount; the request then has the captured one, for its record. */
@@ -456,7 +444,7 @@ public final class RefundIntake {
             ValidRefundRequest request, @Nullable RefusalCode refusalOfAll) {}
 
     /** Works out the amount of a single request for all that is left. A batch's line has the amount that its preview has shown. */
-    private Resolved resolveAll(LockedPayment payment, ValidRefundRequest request, @Nullable String operator) {
+    private static Resolved resolveAll(LockedPayment payment, ValidRefundRequest request) {
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
         if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
@@ -465,27 +453,13 @@ public final class RefundIntake {
         }
         PaymentBooks books = payment.books();
         long left = allThatIsLeft(payment.sql, row, books);
-        long lostSend = left == 0 ? AllThatIsLeft.minorOfLostSend(books) : 0;
-        if (lostSend > 0 && mayRepeatRequestLostInFailover(payment, lostSend, operator, null)) {
-            return new Resolved(request.asAll(lostSend), null);
-        }
-        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row)) || (left == 0 && mayLackWebhooks(payment))) {
+
+        if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
             return new Resolved(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
         }
         return left == 0
                 ? new Resolved(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
                 : new Resolved(request.asAll(left), null);
-    }
-
-    /**
-     * Whether the balance rests on webhooks alone, and a failover may have lost some. For example, a refund of 100.00 came back at Adyen,
-     * and "all" paid it again. If both webhooks and that request are lost, nothing seems left, and a refusal would say that it is unpaid.
-     */
-    private boolean mayLackWebhooks(LockedPayment payment) {
-        String provider = payment.row().getProvider();
-        ProviderContract contract = contracts.apply(provider);
-        return (contract == null || !contract.capabilities().readsPayment())
-                && LostCommits.mayHaveLostWebhooks(payment.sql, provider);
     }
 
     /**
@@ -497,9 +471,13 @@ public final class RefundIntake {
             ValidRefundRequest asked,
             @Nullable String operator,
             @Nullable BatchContext batch) {
-        Resolved resolved = asked.all() && batch == null && locked != null
-                ? resolveAll(locked, asked, operator)
-                : new Resolved(asked, null);
+        Long alreadySentMinor = locked == null ? null : findAlreadySentMinor(sql, locked.row(), asked.key());
+        Resolved resolved = new Resolved(asked, null);
+        if (asked.all() && batch == null && locked != null) {
+            resolved = alreadySentMinor == null
+                    ? resolveAll(locked, asked)
+                    : new Resolved(asked.asAll(alreadySentMinor), null);
+        }
         ValidRefundRequest request = resolved.request();
         ProviderContract contract =
                 locked == null ? null : contracts.apply(locked.row().getProvider());
@@ -518,20 +496,9 @@ public final class RefundIntake {
         }
         boolean hasSeenOtherBalance =
                 request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor());
-        boolean isOnlyLookedUp = false;
         RefusalCode refusal = resolved.refusalOfAll();
-        if (refusal == null) {
+        if (refusal == null && alreadySentMinor == null) {
             refusal = balanceRefusal(payment, request);
-            boolean isNeverSent = hasSeenOtherBalance || haveOtherRefundsTakenRoom(payment.row(), request);
-            // Example: 80.00 of 100.00 await an approval. A request for 30.00 is repeated until that is decided, and
-            // may then be paid, whereas a cancel would be final. Nobody repeats a batch's line.
-            boolean awaitsRepeat = isNeverSent && refusal == RefusalCode.BALANCE_UNDECIDED && batch == null;
-            if (refusal != null
-                    && !awaitsRepeat
-                    && mayRepeatRequestLostInFailover(payment, request.amount().minor(), operator, batch)) {
-                refusal = null;
-                isOnlyLookedUp = isNeverSent;
-            }
         }
         if (refusal == null
                 && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
@@ -543,8 +510,7 @@ public final class RefundIntake {
         if (refusal != null && !refusal.isStoredAsFailedRefund()) {
             return refuseWithoutStoring(sql, request, replayableRefusal(refusal, request.all()));
         }
-        boolean isOfCancelledBatch = batch != null && batch.terms().isCancelled();
-        Refused tooLarge = refusal != null || isOfCancelledBatch ? null : limits.refuseIfAloneOverLimit(request);
+        Refused tooLarge = refusal != null ? null : limits.refuseIfAloneOverLimit(request);
         if (tooLarge != null) {
             return refuseWithoutStoring(sql, request, tooLarge);
         }
@@ -593,20 +559,22 @@ public final class RefundIntake {
             Holds.requireApproval(row, operator);
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (batch == null && operator == null && !isOnlyLookedUp) {
+        } else if (batch == null && operator == null && alreadySentMinor == null) {
             queueOrStartWorkflow(sql, row, payment.row());
         }
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
         if (awaitsApproval) {
             Holds.requestSendApproval(payment, row);
         }
-        if (isOnlyLookedUp) {
-            row = cancelUnlessPaid(sql, row);
+        if (alreadySentMinor != null) {
+            LockedRefund refund = LockedRefund.lock(sql, row.getId());
+            OrphanMatcher.matchByProviderKey(refund);
+            row = refund.row();
         }
 
         // An operator's request is added to the daily total only when it may be sent, so that requests which nobody
         // approves cannot use up a caller's daily limit.
-        boolean countsNow = batch == null ? operator == null || isAlone : !isOfCancelledBatch;
+        boolean countsNow = batch != null || operator == null || isAlone;
         Refused overLimit = countsNow ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
         return overLimit == null
                 ? TransactionResult.commit(
@@ -641,25 +609,6 @@ public final class RefundIntake {
                 .mapToLong(PaymentBooks.Refund::id)
                 .max()
                 .orElse(0));
-    }
-
-    private static boolean haveOtherRefundsTakenRoom(PaymentsRecord payment, ValidRefundRequest request) {
-        return payment.getReservedMinor()
-                        + payment.getRefundedMinor()
-                        + request.amount().minor()
-                > payment.getCapturedMinor();
-    }
-
-    /**
-     * After a failover, a request that has seen another balance, or finds no room, may have been paid by a lost send. Its refund is never
-     * sent, but is looked up and then cancelled. Returns the changed row.
-     */
-    private static RefundJobsRecord cancelUnlessPaid(DSLContext sql, RefundJobsRecord row) {
-        LockedRefund refund = LockedRefund.lock(sql, row.getId());
-        if (!CancelRule.requestCancelIfSendMayBeLost(refund)) {
-            CancelRule.cancel(refund);
-        }
-        return refund.row();
     }
 
     /** The first answer to a request that has seen another balance. It names the true balance, and what has lowered it. */

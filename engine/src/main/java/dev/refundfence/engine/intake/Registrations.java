@@ -108,7 +108,6 @@ public final class Registrations {
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
                 && addsNothingToStored(request, stored.payment())) {
-            intake.publishCountIfAnyTransfer(request.earlierRefunds());
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
         FoundPayment found = findIfNeeded(request);

@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.SSO_ACCOUNTS;
 
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.SsoAccountsRecord;
 import java.io.Serializable;
@@ -62,8 +61,6 @@ public final class SsoAccounts {
         }
         if (newest == null || mergeNewerClaims(newest, claims)) {
             newest = writes.write(sql -> {
-                // Each new token is recorded, and the operator who unseals the database may have one.
-                Seal.ignore(sql);
                 SsoAccountsRecord row =
                         sql.selectFrom(SSO_ACCOUNTS).where(account).forUpdate().fetchSingle();
                 if (mergeNewerClaims(row, claims)) {
@@ -78,14 +75,11 @@ public final class SsoAccounts {
     // A transaction of its own: a duplicate leaves a shared lock, and two logins that went on to update would deadlock.
     // ON DUPLICATE KEY UPDATE is no way out, because MariaDB then demands the right to update every inserted column.
     private void insertWithoutRoles(Claims claims) {
-        writes.write(sql -> {
-            Seal.ignore(sql);
-            return sql.execute(
-                    "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
-                    issuer,
-                    Sha256.hex(claims.subject()),
-                    claims.person());
-        });
+        writes.write(sql -> sql.execute(
+                "INSERT IGNORE INTO sso_accounts (issuer, subject, person, roles, issued_at) VALUES (?, ?, ?, '', '1970-01-01')",
+                issuer,
+                Sha256.hex(claims.subject()),
+                claims.person()));
     }
 
     /**

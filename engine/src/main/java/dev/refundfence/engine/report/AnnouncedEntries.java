@@ -44,7 +44,7 @@ public record AnnouncedEntries(Transactions transactions) {
      */
     public OptionalLong beginNotice(Announced seen, Duration quiet) {
         long number = seen.notices() + 1;
-        int begun = transactions.writeHousekeeping(sql -> seen.notices() == 0
+        int begun = transactions.write(sql -> seen.notices() == 0
                 ? sql.insertInto(ANNOUNCED_ENTRIES)
                         .set(ANNOUNCED_ENTRIES.ID, ROW)
                         .set(ANNOUNCED_ENTRIES.ENTRIES, "")
@@ -65,7 +65,7 @@ public record AnnouncedEntries(Transactions transactions) {
         String lines = sizes.entrySet().stream()
                 .map(entry -> entry.getKey() + " " + entry.getValue())
                 .collect(Collectors.joining("\n"));
-        transactions.writeHousekeeping(sql -> sql.update(ANNOUNCED_ENTRIES)
+        transactions.write(sql -> sql.update(ANNOUNCED_ENTRIES)
                 .set(ANNOUNCED_ENTRIES.ENTRIES, lines)
                 .where(ANNOUNCED_ENTRIES.ID.eq(ROW), ANNOUNCED_ENTRIES.NOTICES.eq(notice))
                 .execute());

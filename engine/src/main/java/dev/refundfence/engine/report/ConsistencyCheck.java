@@ -9,7 +9,6 @@ import dev.refundfence.engine.books.Cases;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.schema.tables.records.CasesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import java.util.ArrayList;
@@ -59,13 +58,6 @@ public record ConsistencyCheck(Transactions transactions) {
     /** How many questions about a payment's money wait for an operator. An open question is not an inconsistency. */
     public int countOpenCases() {
         return transactions.read(sql -> sql.fetchCount(CASES, CASES.ACCEPTED.isFalse()));
-    }
-
-    /** The providers whose webhooks a failover may have lost, so that even consistent records may be wrong. */
-    public List<String> providersWithWebhookGaps() {
-        return transactions.read(WebhookGaps::listOpen).stream()
-                .map(WebhookGaps.Gap::provider)
-                .toList();
     }
 
     /** Checks the page of payments after the given one, adds its inconsistencies to {@code found}, and returns that page. */

@@ -1,16 +1,17 @@
 package dev.refundfence.engine.report;
 
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
@@ -45,18 +46,15 @@ public record OutcomeFeed(Transactions transactions) {
     public record Page(List<RefundQueries.RefundWithExtras> refunds, String nextCursor, boolean hasMore, boolean gap) {}
 
     /**
-     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if an operator has since
-     * adopted a database that may have lost commits. That page's next cursor leads to the stored events since the old cursor's time, or since
+     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if the database has lost data
+     * since. That page's next cursor leads to the stored events since the old cursor's time, or since
      * now if it has none, and to an hour before that.
      */
     public Page after(Caller caller, @Nullable String cursor) {
         return transactions.read(sql -> {
             Instant now = DatabaseClock.read(sql);
-            String epoch = sql.select(DATABASE_IDENTITY.EPOCH)
-                            .from(DATABASE_IDENTITY)
-                            .fetchOptional(DATABASE_IDENTITY.EPOCH)
-                            .orElse(0L)
-                    + ".";
+            Instant lossAt = Objects.requireNonNullElse(RecoveryMode.lastDataLossAt(sql), Instant.EPOCH);
+            String epoch = lossAt.toEpochMilli() + ".";
             var end = new PageCursor(now.minus(LAG), 0);
             PageCursor start = parse(cursor);
             if (cursor == null

@@ -99,7 +99,7 @@ public final class PersonalContent {
                                     OUTFLOWS.REFERENCE.eq(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID)))),
             new ErasableTable(
                     REVIEW_RESOLUTIONS,
-                    REVIEW_RESOLUTIONS.PROVIDER.isNotNull().and(REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING)),
+                    DSL.falseCondition(),
                     List.of(link(List.of(), paymentMatches(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID)))),
             new ErasableTable(
                     OPERATOR_ACTIONS,
@@ -213,7 +213,7 @@ public final class PersonalContent {
             RollingScan scan = expiryScans.get(i);
             List<Record> expired =
                     transactions.read(sql -> scan.next(sql, erasable.isTextNoLongerNeeded(), RollingScan.WINDOW));
-            rows += expired.isEmpty() ? 0 : transactions.writeHousekeeping(sql -> erasable.erase(sql, expired));
+            rows += expired.isEmpty() ? 0 : transactions.write(sql -> erasable.erase(sql, expired));
         }
         return rows;
     }

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param resolutions what operators proposed or applied, oldest first
  * @param hold why it waits without a time limit, such as for an approval, as a {@link HoldReason#word}; null if it does not
  * @param stopReason why its calls do not reach the provider, as a {@link StopReason#word}; null if nothing stops them
- * @param cancelRequested whether its caller cancelled it after a database failover, so that it is neither sent nor paid by bank transfer
  * @param requestedBy the operator who asked for it; null if its caller did
  */
 public record RefundDetails(
@@ -30,7 +29,7 @@ public record RefundDetails(
         List<ResolutionRow> resolutions,
         @Nullable String hold,
         @Nullable String stopReason,
-        boolean cancelRequested,
+
         @Nullable String requestedBy) {
 
     /**

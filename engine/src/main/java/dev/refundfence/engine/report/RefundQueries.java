@@ -18,7 +18,6 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.RefundHistory;
 import dev.refundfence.engine.fence.SentFields;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
@@ -153,14 +152,6 @@ public record RefundQueries(Transactions transactions) {
         });
     }
 
-    /** Whether a database failover may have lost the record that this refund was sent to its provider. The refund must exist. */
-    public boolean mayHaveLostSend(RefundKey key) {
-        return transactions.read(sql -> {
-            RefundJobsRecord job = Objects.requireNonNull(Jobs.find(sql, key));
-            return RefundHistory.read(sql, job).facts().trust().mayHaveLostSend();
-        });
-    }
-
     /** The payment's refunds that are paid or may still be paid. First those of {@code preferredMinor}, then closed, then largest. */
     public List<RefundDetails.Refund> refundsPaidOrStillPayable(
             Caller caller, String paymentId, long preferredMinor, int limit) {
@@ -204,7 +195,6 @@ public record RefundQueries(Transactions transactions) {
                 resolutions,
                 Optional.ofNullable(Waits.holdReason(row)).map(HoldReason::word).orElse(null),
                 LowerCaseEnum.wordOrNull(Waits.stopReason(row)),
-                row.getCancelRequested(),
                 row.getRequestedBy());
     }
 

@@ -9,21 +9,19 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.dispatch.WorkQueue;
 import dev.refundfence.engine.fence.Jobs;
-import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.ProviderControlsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
-import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -131,22 +129,8 @@ public record Standstills(
                             account.provider(), diagnoseCause(sql, account, sample, now), Jobs.key(stuck.row())));
                 }
             });
-            standstills.addAll(heldForWebhookGaps(sql));
             return new Report(standstills, queueWaits, BatchReports.stuckBatchIds(sql, now.minus(THRESHOLD)));
         });
-    }
-
-    /**
-     * One standstill for each provider whose refunds are held because a failover may have lost webhooks. Such refunds are in no queue, so
-     * sampling the queues misses them. They are reported at once, because only operators can end their wait.
-     */
-    private static List<Standstill> heldForWebhookGaps(DSLContext sql) {
-        WaitsFor cause = new WaitsFor.Held(HoldReason.WEBHOOK_GAP);
-        return sql.select(REFUND_JOBS.fields())
-                .from(WaitingRefunds.joinRefunds(WaitingRefunds.longestWaitingIds(
-                        sql, group -> group.waitsFor().equals(cause), DSL.noCondition(), 1)))
-                .fetchInto(REFUND_JOBS)
-                .map(row -> new Standstill(row.getProvider(), StandstillCause.WEBHOOK_GAP, Jobs.key(row)));
     }
 
     /**
@@ -223,6 +207,9 @@ public record Standstills(
         StandstillCause found = whyCannotSend.get();
         if (found != null) {
             return found;
+        }
+        if (sql.fetchValue(RecoveryMode.IS_ON)) {
+            return StandstillCause.RECOVERY_MODE;
         }
         ProviderControlsRecord controls =
                 sql.fetchOne(PROVIDER_CONTROLS, PROVIDER_CONTROLS.PROVIDER.eq(account.provider()));

@@ -34,7 +34,6 @@ import dev.refundfence.engine.schema.tables.records.DisputeReportsRecord;
 import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.trust.LostCommits;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
@@ -151,7 +150,7 @@ final class DecisionFactsReader {
         List<RefundJobsRecord> withPayment = refunds.stream()
                 .filter(refund -> payments.containsKey(refund.getPaymentId()))
                 .toList();
-        for (RefundHistory history : RefundHistory.readAll(sql, withPayment, payments)) {
+        for (RefundHistory history : RefundHistory.readAll(sql, withPayment)) {
             RefundJobsRecord refund = history.row();
             PaymentsRecord payment = Objects.requireNonNull(payments.get(refund.getPaymentId()));
             found.put(new Subject.OfRefund(Jobs.key(refund)), new SubjectRows(sql, payment, history));
@@ -209,8 +208,7 @@ final class DecisionFactsReader {
                         BATCH_VERDICTS.WAITING_AT.isNotNull(),
                         BATCHES.CALLER.eq(payment.getCaller()),
                         BATCHES.STARTED_AT.isNotNull(),
-                        BATCHES.ENDED_AT.isNull()),
-                LostCommits.read(sql, payment).mayLackRefunds());
+                        BATCHES.ENDED_AT.isNull()));
     }
 
     /** Whether the account has a refund whose payment is still unknown, and which a payment read at {@code askedAt} may have missed. */

@@ -81,7 +81,7 @@ record ProposedResolution(ReviewResolutionsRecord row) {
     }
 
     Resolution resolution() {
-        return (Resolution) row.getResolution();
+        return row.getResolution();
     }
 
     /** Whether nobody has approved, rejected or replaced it. */

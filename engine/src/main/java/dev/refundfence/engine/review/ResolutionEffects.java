@@ -150,7 +150,7 @@ record ResolutionEffects(
                 refund, actor, "resolution " + proposed.row().getId());
         switch (proposed.resolution()) {
             case LOOK_UP_AGAIN -> decided.lookUpAgain();
-            case SEND_AGAIN -> decided.sendAgain(rules.contract());
+            case SEND_AGAIN -> decided.sendAgain();
             case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
                 recordSuspectsAsNotDuplicates();

@@ -9,6 +9,8 @@ import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
+import dev.refundfence.engine.db.RecoveryMode;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Holds;
@@ -56,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * Handles operators' decisions about refunds and payments, for the web pages, the API and the command line. One operator proposes a
  * decision, and a second approves it, unless it is within the limits for acting alone. Both steps check the operator's role, that the facts are as the operator saw them, and
  * {@link ResolutionRules}, under the payment's lock, because the approval may come days later. Every method is idempotent, also after a
- * {@link CommitUnknownException}. Thread-safe.
+ * {@link CommitUnknownException}. In recovery mode, each decision throws {@link RecoveryModeException}. Thread-safe.
  */
 public final class Resolutions {
 
@@ -186,11 +188,7 @@ public final class Resolutions {
                     ? TransactionResult.commit(storeOrApply(locked, proposal, details, hash, mode))
                     : rollBackWith(refused);
         });
-        // The operator may pay by bank transfer as soon as this returns. So first copy the number of recorded transfers
-        // to Temporal: if a database failover loses this transfer's record, the two numbers will differ.
-        if (proposal.resolution().recordsTransfer() && !(answer instanceof Refused)) {
-            transactions.witnesses().publishTransferCount();
-        }
+
         return answer instanceof AwaitingApproval waiting
                         && mode == DecisionMode.SINGLE
                         && isTransferWithinAloneLimits(proposal)
@@ -209,9 +207,9 @@ public final class Resolutions {
      * takes the same two steps as two do. If a check of the second step fails, the proposal waits for an approver.
      */
     private ResolutionAnswer confirmTransferAlone(AwaitingApproval waiting) {
-        return withLockedProposal(waiting.id(), (sql, gap) -> waiting, (locked, stored) -> {
+        return withLockedProposal(waiting.id(), (locked, stored) -> {
             if (!stored.isAwaitingApproval()) {
-                return TransactionResult.commit(answerForRepeatedRequest(stored.row()));
+                return rollBackWith(answerForRepeatedRequest(stored.row()));
             }
             DecisionFacts facts = locked.facts();
             if (!facts.isStillApprovable(stored.snapshot())) {
@@ -281,50 +279,42 @@ public final class Resolutions {
         if (!permissions.hasRole(approver, OperatorPermissions.Role.APPROVER)) {
             return new Refused(Obstacle.ROLE_MISSING, "approving needs the role approver");
         }
-        return withLockedProposal(
-                id, (sql, gap) -> WebhookGaps.approve(sql, gap, effect, approver, permissions), (locked, stored) -> {
-                    ReviewResolutionsRecord row = stored.row();
-                    DecisionFacts facts = locked.facts();
-                    Refused notThisApprover =
-                            stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
-                    if (notThisApprover != null) {
-                        return rollBackWith(notThisApprover);
-                    }
-                    if (!stored.isAwaitingApproval()) {
-                        // Commit even a repeated approval: the first COMMIT may have gone unconfirmed, and a commit
-                        // raises the counter by which we detect that a failover lost it. startsWith, because a send's
-                        // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
-                        // refunds.
-                        return effect.startsWith(row.getEffect())
-                                ? TransactionResult.commit(answerForRepeatedRequest(row))
-                                : rollBackWith(FACTS_CHANGED);
-                    }
+        return withLockedProposal(id, (locked, stored) -> {
+            ReviewResolutionsRecord row = stored.row();
+            DecisionFacts facts = locked.facts();
+            Refused notThisApprover = stored.refusalOfApprover(stored.author(locked.rows()), approver, permissions);
+            if (notThisApprover != null) {
+                return rollBackWith(notThisApprover);
+            }
+            if (!stored.isAwaitingApproval()) {
+                // startsWith, because a send's
+                // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
+                // refunds.
+                return effect.startsWith(row.getEffect())
+                        ? rollBackWith(answerForRepeatedRequest(row))
+                        : rollBackWith(FACTS_CHANGED);
+            }
 
-                    if (!facts.isStillApprovable(stored.snapshot())) {
-                        return closeAsOutdated(locked, stored);
-                    }
-                    String now = facts.effectText(stored.snapshot());
-                    if (!now.equals(effect)) {
-                        return rollBackWith(new Refused(
-                                Obstacle.REVIEW_CHANGED,
-                                "look again: the effect of proposal " + id + " is '" + now
-                                        + "', not the one you approved"));
-                    }
-                    DecisionStep refused = stored.resolution() == Resolution.SEND
-                            ? SendProposal.approve(
-                                    Objects.requireNonNull(locked.refund()),
-                                    stored,
-                                    facts.otherMoney(),
-                                    approver,
-                                    limits)
-                            : applyUnlessRefused(locked, stored, approver, mode);
-                    if (refused != null) {
-                        return rollBackWith(refused);
-                    }
+            if (!facts.isStillApprovable(stored.snapshot())) {
+                return closeAsOutdated(locked, stored);
+            }
+            String now = facts.effectText(stored.snapshot());
+            if (!now.equals(effect)) {
+                return rollBackWith(new Refused(
+                        Obstacle.REVIEW_CHANGED,
+                        "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
+            }
+            DecisionStep refused = stored.resolution() == Resolution.SEND
+                    ? SendProposal.approve(
+                            Objects.requireNonNull(locked.refund()), stored, facts.otherMoney(), approver, limits)
+                    : applyUnlessRefused(locked, stored, approver, mode);
+            if (refused != null) {
+                return rollBackWith(refused);
+            }
 
-                    stored.writeAuditLog(locked.rows(), facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
-                    return TransactionResult.commit(new Applied(id, false));
-                });
+            stored.writeAuditLog(locked.rows(), facts, Kind.APPROVE_RESOLUTION, approver, row.getReason());
+            return TransactionResult.commit(new Applied(id, false));
+        });
     }
 
     /** Applies an approved proposal and returns null, or returns what stops it now. */
@@ -349,31 +339,28 @@ public final class Resolutions {
         if (!permissions.mayReject(operator)) {
             return new Refused(Obstacle.ROLE_MISSING, "rejecting needs the role reviewer or approver");
         }
-        return withLockedProposal(
-                id, (sql, gap) -> WebhookGaps.reject(sql, gap, reason, operator), (locked, stored) -> {
-                    ReviewResolutionsRecord row = stored.row();
-                    if (row.getStatus() == ProposalStatus.APPLIED) {
-                        return rollBackWith(
-                                new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
-                    }
-                    if (stored.resolution() == Resolution.SEND && row.getStatus() != ProposalStatus.REJECTED) {
-                        if (!locked.facts().isStillApprovable(stored.snapshot())) {
-                            return closeAsOutdated(locked, stored);
-                        }
-                        Refused refused =
-                                SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
-                        if (refused != null) {
-                            return rollBackWith(refused);
-                        }
-                    }
-                    if (stored.isAwaitingApproval()) {
-                        stored.closeWithStatus(ProposalStatus.REJECTED);
-                        // The proposal has kept its refund in review, although the cause may be gone.
-                        locked.rows().lockPayment().note(Change.RECORDS);
-                        stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
-                    }
-                    return TransactionResult.commit(new Rejected(id));
-                });
+        return withLockedProposal(id, (locked, stored) -> {
+            ReviewResolutionsRecord row = stored.row();
+            if (row.getStatus() == ProposalStatus.APPLIED) {
+                return rollBackWith(new Refused(Obstacle.REVIEW_CHANGED, "look again: proposal " + id + " is applied"));
+            }
+            if (stored.resolution() == Resolution.SEND && row.getStatus() != ProposalStatus.REJECTED) {
+                if (!locked.facts().isStillApprovable(stored.snapshot())) {
+                    return closeAsOutdated(locked, stored);
+                }
+                Refused refused = SendProposal.reject(Objects.requireNonNull(locked.refund()), reason, operator);
+                if (refused != null) {
+                    return rollBackWith(refused);
+                }
+            }
+            if (stored.isAwaitingApproval()) {
+                stored.closeWithStatus(ProposalStatus.REJECTED);
+                // The proposal has kept its refund in review, although the cause may be gone.
+                locked.rows().lockPayment().note(Change.RECORDS);
+                stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
+            }
+            return TransactionResult.commit(new Rejected(id));
+        });
     }
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
@@ -387,17 +374,14 @@ public final class Resolutions {
     }
 
     private ResolutionAnswer withLockedProposal(
-            long id,
-            BiFunction<DSLContext, ProposedResolution, ResolutionAnswer> webhookGapAction,
-            BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
+            long id, BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
+
         return runDecision(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
                 return rollBackWith(new Refused(Obstacle.NOT_FOUND, "there is no resolution of this id"));
             }
-            if (found.row().getProvider() != null) {
-                return TransactionResult.commit(webhookGapAction.apply(sql, found));
-            }
+
             LockedSubject locked = Objects.requireNonNull(lock(sql, found.subject(sql), read));
             // Read the proposal again, because its status may have changed while we waited for the lock.
             return action.apply(locked, Objects.requireNonNull(ProposedResolution.find(sql, id)));
@@ -459,7 +443,10 @@ public final class Resolutions {
 
     private ResolutionAnswer runDecision(PaymentReadRules.@Nullable CompletedRead read, DecisionTransaction decision) {
         try {
-            DecisionStep step = transactions.run(sql -> decision.make(sql, read));
+            DecisionStep step = transactions.run(sql -> {
+                RecoveryMode.requireOff(sql);
+                return decision.make(sql, read);
+            });
             return switch (step) {
                 case ResolutionAnswer answer -> answer;
                 case ReadFirst(PaymentQuery query, Instant at) ->

@@ -247,18 +247,16 @@ public final class Reviews {
 
     /** The proposals with these ids, waiting or not, the oldest first. */
     public List<ProposalSummary> proposals(List<Long> ids) {
-        return transactions.read(sql -> sql.select(
-                        REVIEW_RESOLUTIONS.asterisk().except(REVIEW_RESOLUTIONS.PROVIDER),
-                        PAYMENTS.PROVIDER,
-                        REFUND_JOBS.OPERATION_KEY)
-                .from(REVIEW_RESOLUTIONS)
-                .join(PAYMENTS)
-                .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
-                .leftJoin(REFUND_JOBS)
-                .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
-                .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
-                .orderBy(REVIEW_RESOLUTIONS.ID)
-                .fetchInto(ProposalSummary.class));
+        return transactions.read(
+                sql -> sql.select(REVIEW_RESOLUTIONS.asterisk(), PAYMENTS.PROVIDER, REFUND_JOBS.OPERATION_KEY)
+                        .from(REVIEW_RESOLUTIONS)
+                        .join(PAYMENTS)
+                        .on(matchesPaymentKey(REVIEW_RESOLUTIONS.CALLER, REVIEW_RESOLUTIONS.PAYMENT_ID))
+                        .leftJoin(REFUND_JOBS)
+                        .on(REFUND_JOBS.ID.eq(REVIEW_RESOLUTIONS.JOB_ID))
+                        .where(REVIEW_RESOLUTIONS.ID.in(ids), VisibleCallers.condition(PAYMENTS.CALLER))
+                        .orderBy(REVIEW_RESOLUTIONS.ID)
+                        .fetchInto(ProposalSummary.class));
     }
 
     /** A page of open orphans, oldest first; empty only at the end. {@code after} is the {@code next} of the previous page, or 0. */

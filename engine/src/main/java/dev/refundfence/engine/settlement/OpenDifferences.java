@@ -67,14 +67,14 @@ public record OpenDifferences(Transactions transactions) {
             return false;
         }
         Instant leaseEnd = transactions.read(DatabaseClock::read).plus(LEASE);
-        int claimed = transactions.writeHousekeeping(sql -> sql.update(SETTLEMENT_FILES)
+        int claimed = transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                 .set(SETTLEMENT_FILES.COUNT_DUE_AT, leaseEnd)
                 .where(SETTLEMENT_FILES.ID.eq(due.getId()), SETTLEMENT_FILES.COUNT_DUE_AT.eq(due.getCountDueAt()))
                 .execute());
         if (claimed == 1) {
             Statement statement = statementOfFile.apply(due.getId());
             // An explanation or an upload in the meantime has made the file due again. This count is then outdated.
-            transactions.writeHousekeeping(sql -> sql.update(SETTLEMENT_FILES)
+            transactions.write(sql -> sql.update(SETTLEMENT_FILES)
                     .set(SETTLEMENT_FILES.OPEN_DIFFERENCES, statement.open())
                     .set(SETTLEMENT_FILES.COUNT_DUE_AT, nextCount(statement))
                     .where(SETTLEMENT_FILES.ID.eq(due.getId()), SETTLEMENT_FILES.COUNT_DUE_AT.eq(leaseEnd))

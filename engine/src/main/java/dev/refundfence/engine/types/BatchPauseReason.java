@@ -16,7 +16,5 @@ public enum BatchPauseReason implements LowerCaseEnum {
      * The next line would exceed nine tenths of the caller's daily limit. Refunds that were already accepted are still sent, and
      * the batch resumes by itself when that line fits.
      */
-    DAILY_LIMIT,
-    /** The database has lost commits, perhaps a pause or a cancel of this batch. Only an operator can resume it. */
-    FAILOVER
+    DAILY_LIMIT
 }

@@ -8,9 +8,7 @@ import dev.refundfence.core.LowerCaseEnum;
  */
 public enum HoldReason implements LowerCaseEnum {
     DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
-    APPROVAL("it is sent when an operator has approved it"),
-    /** A database failover may have lost reports of a chargeback, a refund or a failure that fetching the payment would not show. */
-    WEBHOOK_GAP("reports about its payment may have been lost; it goes on when two operators have accepted that gap");
+    APPROVAL("it is sent when an operator has approved it");
 
     private final String explanation;
 

@@ -1,10 +1,12 @@
 package dev.refundfence.engine.types;
 
+import dev.refundfence.core.LowerCaseEnum;
+
 /**
  * What operators may decide about a refund or a payment, the safest first. Stored in {@code review_resolutions.resolution}. An outflow is
  * any money that went from the payment back to the customer: a refund, a chargeback or a bank transfer.
  */
-public enum Resolution implements ProposalKind {
+public enum Resolution implements LowerCaseEnum {
     /** Ask the provider again what became of the refund. */
     LOOK_UP_AGAIN,
     /** Send a refund that waits for approval. No operator chooses this: it is stored with the request, for an approver to confirm. */

@@ -20,6 +20,8 @@ public enum TransitionCause implements LowerCaseEnum {
     FAILED,
     /** {@code RefundPolicy} cannot decide what happens to the refund, so an operator must. */
     REVIEW,
+    /** The database has lost data, so an operator must decide whether the refund is still to be sent. */
+    DATA_LOSS,
     /** The refund or its batch was cancelled, or an operator rejected it. No send had begun, or operators confirmed that none paid. */
     CANCELLED,
     /** During a review the provider reported something new, or the payment changed so that the review's cause is gone. */

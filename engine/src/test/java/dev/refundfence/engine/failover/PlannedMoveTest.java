@@ -223,7 +223,7 @@ class PlannedMoveTest {
         seal();
 
         assertThatThrownBy(store::payment).isInstanceOf(DatabaseSealedException.class);
-        assertThatThrownBy(() -> store.transactions.writeHousekeeping(sql -> sql.execute("DELETE FROM outbox_events")))
+        assertThatThrownBy(() -> store.transactions.write(sql -> sql.execute("DELETE FROM outbox_events")))
                 .isInstanceOf(DatabaseSealedException.class);
         new DatabaseChecks(store.transactions, store.login()).run();
         assertThat(anotherInstance().check().state()).isEqualTo(SEALED);

@@ -54,7 +54,7 @@ public record ProviderKey(String value) {
 
     /**
      * The key for sending the same refund again after a refusal, in the same format. It is a hash of this key, not random, so if a database
-     * failover loses the new key, the same one is derived again and the provider still detects a repeated refund.
+     * restore loses the new key, the same one is derived again and the provider still detects a repeated refund.
      */
     public ProviderKey next() {
         byte[] digest = Sha256.digest(value.getBytes(StandardCharsets.UTF_8));

@@ -30,7 +30,7 @@ public final class SeenNonces {
      */
     public boolean tryRecord(String caller, String path, String nonce) {
         try {
-            transactions.writeHousekeeping(sql -> insert(sql, caller, path, nonce));
+            transactions.write(sql -> insert(sql, caller, path, nonce));
             return true;
         } catch (DuplicateKeyException used) {
             return false;
@@ -58,8 +58,7 @@ public final class SeenNonces {
         int total = 0;
         int deleted;
         do {
-            deleted = transactions.writeHousekeeping(
-                    sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), MAX_ROWS_PER_DELETE));
+            deleted = transactions.write(sql -> sql.execute(DELETE_OLDEST, age.toSeconds(), MAX_ROWS_PER_DELETE));
             total += deleted;
         } while (deleted == MAX_ROWS_PER_DELETE);
         return total;

@@ -108,14 +108,6 @@ public abstract class TransactionRunner {
         return run(sql -> TransactionResult.commit(work.apply(sql)));
     }
 
-    /**
-     * Like {@link #write}, for data that a database failover may lose without harm, such as nonces. A subclass that makes an extra write in
-     * each transaction, to detect commits lost in a failover, may override this to skip that write.
-     */
-    public <T> T writeHousekeeping(Function<DSLContext, T> work) {
-        return write(work);
-    }
-
     /** Like {@link #run}, and always rolls back, so a read never ends in an unknown COMMIT. */
     public final <T> T read(Function<DSLContext, T> work) {
         return run(sql -> TransactionResult.rollBack(work.apply(sql)));

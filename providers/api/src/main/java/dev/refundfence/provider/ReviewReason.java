@@ -53,10 +53,8 @@ public enum ReviewReason implements LowerCaseEnum {
     REVERSAL_REFUSED,
     /** The provider has refused the refund, and its reason does not rule out that the customer has the money already. */
     REFUSAL_UNCLEAR,
-    /**
-     * A failover or restore of our database has lost commits. They may have recorded that this refund was cancelled, decided or sent.
-     */
-    LOST_COMMITS,
+    /** Our database has lost data, which may include the send or the cancel of this refund. */
+    DATA_LOSS,
     /** The provider request that we stored for the refund no longer matches it: somebody has modified the database. */
     REQUEST_ALTERED;
 

@@ -16,17 +16,8 @@ public enum StopReason implements LowerCaseEnum {
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
-    /** Sends to the provider are paused, until an operator resumes them. */
+    /** Sends to the provider are paused, or recovery mode is on. */
     PAUSED,
-    /** Our database may have lost commits, or this process could not check that lately. Also used while a refund is being cancelled. */
-    DATABASE_IN_DOUBT,
-    /**
-     * A failover or restore may have lost the record of a send, a cancellation or an operator's decision, and neither a look-up nor the
-     * idempotency key makes it safe to send.
-     */
-    LOST_COMMITS,
-    /** A database failover may have lost webhooks about the payment, and fetching the payment cannot make up for them. */
-    WEBHOOK_GAP,
     /** The uploaded file that this refund came from was cancelled. The refund's earlier sends paid nothing, and it is not sent again. */
     BATCH_CANCELLED,
     /** A dispute of the payment was lost after the refund was accepted. */

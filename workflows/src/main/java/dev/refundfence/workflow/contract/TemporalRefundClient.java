@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * namespace, no permission).
  *
  * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Each {@link #status} is a short run
- * of its own. Every request reaches the database, or joins an identical one of this client that is under way. So if a database failover has
+ * of its own. Every request reaches the database, or joins an identical one of this client that is under way. So if a database restore has
  * lost a refund, repeating its request stores it again.
  *
  * <p><b>During a call to the provider</b>, a cancel or a repeated request for that refund may wait until the call ends.

@@ -54,14 +54,14 @@ public final class EventOutbox {
     public List<OutgoingEvent> takeDue(Caller caller, int atMost, Duration lease) {
         Optional<List<OutgoingEvent>> page;
         do {
-            page = transactions.writeHousekeeping(sql -> takePage(sql, caller, atMost, lease));
+            page = transactions.write(sql -> takePage(sql, caller, atMost, lease));
         } while (page.isPresent() && page.get().isEmpty());
         return page.orElse(List.of());
     }
 
     /** Marks the event as delivered, even if another sender has taken it since. The refund's next event becomes due. */
     public void markDelivered(String eventId) {
-        transactions.writeHousekeeping(sql -> {
+        transactions.write(sql -> {
             sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DELIVERED_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.DEAD_AT)
@@ -75,7 +75,7 @@ public final class EventOutbox {
 
     /** Schedules a retry, unless the event has been taken again or delivered since. */
     public void retryLater(DeliveryTry failed, String error, Duration delay) {
-        transactions.writeHousekeeping(sql -> sql.update(OUTBOX_EVENTS)
+        transactions.write(sql -> sql.update(OUTBOX_EVENTS)
                 .set(OUTBOX_EVENTS.NEXT_TRY_AT, DatabaseClock.nowPlus(delay))
                 .set(OUTBOX_EVENTS.LAST_ERROR, error)
                 .where(isLatestTryOfPendingEvent(failed))
@@ -87,7 +87,7 @@ public final class EventOutbox {
      * that one undeliverable event does not block the rest.
      */
     public void markDead(DeliveryTry failed, String error) {
-        transactions.writeHousekeeping(sql -> {
+        transactions.write(sql -> {
             int markedRows = sql.update(OUTBOX_EVENTS)
                     .set(OUTBOX_EVENTS.DEAD_AT, DatabaseClock.NOW)
                     .setNull(OUTBOX_EVENTS.NEXT_TRY_AT)
@@ -103,7 +103,7 @@ public final class EventOutbox {
         int all = 0;
         int page;
         do {
-            page = transactions.writeHousekeeping(sql -> sql.deleteFrom(OUTBOX_EVENTS)
+            page = transactions.write(sql -> sql.deleteFrom(OUTBOX_EVENTS)
                     .where(OUTBOX_EVENTS.CREATED_AT.lt(DatabaseClock.nowPlus(age.negated())))
                     .orderBy(OUTBOX_EVENTS.CREATED_AT)
                     .limit(ROWS_PER_PRUNE)

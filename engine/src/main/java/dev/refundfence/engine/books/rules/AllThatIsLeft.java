@@ -38,19 +38,6 @@ public final class AllThatIsLeft {
     }
 
     /**
-     * The amount that "all" had if a failover has lost the request together with its send, so that nothing is left now. That send looks
-     * like the newest refund by somebody else. Zero if there is no such refund.
-     */
-    public static long minorOfLostSend(PaymentBooks books) {
-        return books.outflows().reversed().stream()
-                .filter(outflow -> outflow.kind() == OutflowKind.REFUND && outflow.lowersBalance())
-                .filter(outflow -> outflow.paysRefundId() == null && !outflow.isHistory())
-                .mapToLong(books::countedMinor)
-                .findFirst()
-                .orElse(0);
-    }
-
-    /**
      * The outflows that a refund of "all" has subtracted, and that therefore are not its debt. For example, support has refunded 50.00 of
      * 100.00, and "all" is the other 50.00. Empty for a refund of a stated amount, and if the older money, the other lines of the refund's
      * batch and the refund together exceed the payment, because some of that money was then not subtracted.

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
@@ -119,26 +118,6 @@ public record Outflow(
     boolean predates(Instant request) {
         return learntAt().isBefore(request)
                 || (kind == OutflowKind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
-    }
-
-    /**
-     * Whether it looks like a refund by somebody else, but may be one that we sent, and whose every record the database has lost: we heard
-     * of it only after the loss began, and the provider dates it within a day of the lost period. The lost records may have shown that it
-     * failed before it was paid, so that a request of any amount may be its replacement.
-     */
-    boolean mayBeLostSend(LostPeriod loss) {
-        return kind == OutflowKind.REFUND
-                && paysRefundId == null
-                && !predates(loss.from())
-                && isBefore(createdNoLaterThan, loss.until().plus(PROVIDER_DATE_MARGIN));
-    }
-
-    /** As {@link #mayBeLostSend}, for a refund that the provider does not date. */
-    boolean mayBeUndatedLostSend(LostPeriod loss) {
-        return kind == OutflowKind.REFUND
-                && paysRefundId == null
-                && createdNoLaterThan == null
-                && !predates(loss.from());
     }
 
     /** Whether we had heard of this money, or the provider had paid it, before that time. */

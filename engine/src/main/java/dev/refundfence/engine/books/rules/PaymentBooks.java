@@ -1,7 +1,6 @@
 package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.trust.rules.LostPeriod;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -223,7 +222,6 @@ public final class PaymentBooks {
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
     private final List<SameDebtAnswer> sameDebtAnswers;
-    private final List<LostPeriod> lostPeriods;
     private final SummedRefunds summedRefunds;
     private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
@@ -232,7 +230,6 @@ public final class PaymentBooks {
      *
      * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even one that we did not store; null if we
      *     have refused none
-     * @param lostPeriods every period whose commits the database may have lost, however old
      */
     public PaymentBooks(
             Money captured,
@@ -240,7 +237,6 @@ public final class PaymentBooks {
             Collection<Refund> refunds,
             List<Outflow> outflows,
             List<SameDebtAnswer> answers,
-            List<LostPeriod> lostPeriods,
             SummedRefunds summed,
             ReadState read) {
         this.readState = read;
@@ -249,7 +245,6 @@ public final class PaymentBooks {
         this.firstRefusedAt = firstRefusedAt;
         this.outflows = List.copyOf(outflows);
         this.sameDebtAnswers = List.copyOf(answers);
-        this.lostPeriods = List.copyOf(lostPeriods);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
             if (outflow.lowersBalance() && outflow.paysRefundId() != null) {
@@ -264,14 +259,7 @@ public final class PaymentBooks {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
         return new PaymentBooks(
-                captured,
-                firstRefusedAt,
-                changed.values(),
-                outflows,
-                sameDebtAnswers,
-                lostPeriods,
-                summedRefunds,
-                readState);
+                captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
     }
 
     public PaymentBooks with(Outflow outflow) {
@@ -280,15 +268,14 @@ public final class PaymentBooks {
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
         return new PaymentBooks(
-                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, lostPeriods, summedRefunds, readState);
+                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(
-                captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, lostPeriods, rest, readState);
+        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, rest, readState);
     }
 
     public ReadState readState() {
@@ -334,18 +321,6 @@ public final class PaymentBooks {
                                 .filter(other -> other.mayBeReplacedByNewRequest() || other.isRefusedButMayBeOwed())
                                 .map(Refund::acceptedAt))
                 .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-
-    /** The lost periods in which we may have sent what now looks like a refund by somebody else. */
-    List<LostPeriod> lostPeriodsThatMayExplain(Outflow outflow) {
-        return lostPeriods.stream().filter(outflow::mayBeLostSend).toList();
-    }
-
-    /** The minor units of the refunds that look like somebody else's, but that no date rules out as our sends in a lost period. */
-    public long possiblyLostSendsMinor() {
-        return sumCountedMinor(outflow -> outflow.lowersBalance()
-                && lostPeriods.stream()
-                        .anyMatch(period -> outflow.mayBeLostSend(period) || outflow.mayBeUndatedLostSend(period)));
     }
 
     /** The minor units of all outflows that lower the balance. May exceed the captured amount. */
@@ -657,9 +632,9 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. Ignores database failovers. */
+    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. */
     public SameDebt sameDebt(Refund refund) {
-        return new SameDebt(this, refund, null);
+        return new SameDebt(this, refund);
     }
 
     /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */

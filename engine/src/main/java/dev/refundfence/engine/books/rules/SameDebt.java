@@ -2,15 +2,12 @@ package dev.refundfence.engine.books.rules;
 
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
 import dev.refundfence.engine.books.rules.Payouts.Payout;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The one answer to "may this other money be for the same debt as this refund?" (docs/explanation/outflows.md). A debt is one thing that
@@ -19,10 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>For example, a caller asks for 30.00. Yesterday's dashboard refund of 30.00 is {@link Verdict#LIKELY}, last month's goodwill of 5.00
  * is {@link Verdict#POSSIBLE}, and the caller's own earlier refund is {@link Verdict#NO}. Sends, bank transfers and the operators' choices
  * differ only in the verdict from which they act. Once both are paid, {@link #mayHaveBeenPaidTwiceBy} says whether a case opens.
- *
- * @param loss the commits that the latest database failover may have lost; null if there are none to consider
  */
-public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullable Loss loss) {
+public record SameDebt(PaymentBooks books, Refund refund) {
 
     /** How strongly the records connect other money with this refund's debt, the weakest first. */
     public enum Verdict {
@@ -74,12 +69,7 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 || (other.isReportedToCallerAsPaid() && hasSubtracted(books.unreversedOutflowsOf(other)))) {
             return Verdict.NO;
         }
-        if (!refund.isOfSameBatchAs(other) && mayFailoverHideRepeatOf(other)) {
-            // A refund that was sent has gone first, so only a transfer in its place must ask.
-            return refund.sent() && !(refund.mayBeRepeatedBy(other) && mayBeUnknownToRequester(other))
-                    ? Verdict.POSSIBLE
-                    : Verdict.LIKELY;
-        }
+
         if (!refund.mayBeRepeatedBy(other) || (other.state().isClosed() && !other.isReportedToCallerAsPaid())) {
             return Verdict.NO;
         }
@@ -93,7 +83,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
     private boolean isConnectedWith(Outflow outflow) {
         // After a refund of the payment has ended unpaid, this one may be its retry, even with another amount.
         return books.refunds().stream().anyMatch(Refund::endedUnpaid)
-                || (loss != null && !books.lostPeriodsThatMayExplain(outflow).isEmpty())
                 // A bank may convert the amount of a dispute, or take back only a part.
                 || outflow.kind() == OutflowKind.DISPUTE
                 || (books.isPayoutReportedToCaller(outflow) && outflow.isPending())
@@ -138,16 +127,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 && wasUnfinishedWhenThisWasRequested(other);
     }
 
-    /**
-     * For example, after a failover this refund of 30.00 is in review beside an equal one, which then comes back. That one's caller now
-     * asks anew, perhaps for another amount, so the return does not make this refund owed.
-     */
-    public boolean mayRepeatUnpaidRefundAfterFailover() {
-        return loss != null
-                && loss.mayIncludeThisRequest()
-                && books.refunds().stream().anyMatch(Refund::endedUnpaid);
-    }
-
     private boolean paysOtherLineOfSameBatch(Outflow outflow) {
         Refund other = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
         return other != null
@@ -156,31 +135,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 && outflow.lowersBalance()
                 && other.matchesSendAndNeverEndedUnpaid(outflow, books.countedMinor(outflow))
                 && books.unreversedOutflowsOf(other).size() == 1;
-    }
-
-    /**
-     * Whether the caller has told us that another system refunded this amount, but gave no operation key, so this refund may repeat that.
-     */
-    boolean mayRepeatDeclaredRefund() {
-        return books.outflows().stream()
-                .anyMatch(outflow -> outflow.isHistory()
-                        && outflow.paysRefundId() == null
-                        && books.countedMinor(outflow) == refund.amountMinor());
-    }
-
-    /**
-     * Whether this refund may be meant to replace an older one, whose failure a database failover has lost. Needs all refunds loaded.
-     *
-     * <p>For example, a refund of 30.00 comes back, and the caller is told. The failover loses that, and the provider pays the 30.00 after
-     * all. The caller then asks for 25.00 in their place. Only the caller and the provider's webhooks can show the failure again.
-     */
-    boolean mayReplaceRefundWhoseFailureIsLost() {
-        return loss != null
-                && !refund.requestedAt().isBefore(loss.from())
-                && books.refunds().stream()
-                        .filter(other -> other.id() < refund.id() && !refund.isOfSameBatchAs(other))
-                        .anyMatch(other ->
-                                other.acceptedAt().isBefore(loss.until()) && !other.endedUnpaid() && !other.refused());
     }
 
     /** Whether a dispute was lost after the refund was accepted. */
@@ -222,28 +176,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
                 .filter(other -> !refund.isOfSameBatchAs(other))
                 .filter(other -> !isOwedInAdditionTo(other))
                 .toList();
-    }
-
-    /**
-     * Whether a database failover may have lost the refusal or the failure of one of the two refunds. Needs all refunds loaded.
-     *
-     * <p>For example, a request for 30.00 is refused, and the caller asks again under a new key. A failover loses both, and the caller
-     * repeats both. Nothing shows that the first was refused. So of two refunds of the same amount, only one is paid without a review:
-     * the one that is already sent, or else the later one. A refund that a lost send has paid counts whatever its amount.
-     */
-    private boolean mayFailoverHideRepeatOf(Refund other) {
-        if (loss == null
-                || !loss.mayIncludeThisRequest()
-                || refund.byOperator()
-                || books.unreversedOutflowsOf(other).stream().anyMatch(this::isOwedInAdditionTo)) {
-            return false;
-        }
-        boolean isPaid = other.isReportedToCallerAsPaid()
-                || !books.unreversedOutflowsOf(other).isEmpty();
-        boolean goesFirst = !other.state().isClosed() && (other.sent() || other.id() > refund.id());
-        return other.amountMinor() == refund.amountMinor()
-                ? isPaid || goesFirst
-                : isPaid && !other.sent() && !other.acceptedAt().isBefore(loss.from());
     }
 
     private boolean mayBeUnknownToRequester(Refund other) {
@@ -289,18 +221,6 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
         return books.isAlsoOwed(refund, other);
     }
 
-    /**
-     * Whether a send or a bank transfer must wait, because a lost report may have shown something that fetching the payment would not.
-     * Every refund waits at providers that cannot be asked for a payment. No provider shows the key of a declared refund, or that a paid
-     * refund had failed in between.
-     */
-    public boolean mayBeHiddenByWebhookGap(DatabaseTrust trust, ProviderContract contract) {
-        return trust.hasWebhookGap()
-                && (!contract.capabilities().readsPayment()
-                        || mayRepeatDeclaredRefund()
-                        || mayReplaceRefundWhoseFailureIsLost());
-    }
-
     /** The same question once both are paid: this refund by our {@code send}, and {@code payout} in another way. */
     boolean mayHaveBeenPaidTwiceBy(Payout payout, Payout send) {
         return !hasSubtracted(List.of(payout.outflow()))
@@ -318,22 +238,12 @@ public record SameDebt(PaymentBooks books, Refund refund, DatabaseTrust.@Nullabl
         // dates it before the request. The exception is a payout that would have stopped our refund as a possible
         // duplicate, had we known.
         boolean isKnown = outflow.learntAt().isBefore(firstAsked)
-                || (outflow.predates(firstAsked)
-                        && verdictOn(outflow) != Verdict.LIKELY
-                        && !mayBeLostSendLearntAfterLoss(outflow));
+                || (outflow.predates(firstAsked) && verdictOn(outflow) != Verdict.LIKELY);
         return isKnown
                 && payout.refunds().stream()
                         .filter(other -> other.mayBeRepeatedBy(refund))
                         .map(Refund::booking)
                         .allMatch(booking -> booking != null && booking.at().isBefore(refund.acceptedAt()));
-    }
-
-    // Example: a failover loses every record of a failed refund of 30.00. We send 25.00 in its place, and then learn
-    // that the provider has paid the 30.00 after all. A lost period that ends after we learnt of the outflow does
-    // not count, because recording a period does not recompute the stored cases.
-    private boolean mayBeLostSendLearntAfterLoss(Outflow outflow) {
-        return books.lostPeriodsThatMayExplain(outflow).stream()
-                .anyMatch(period -> outflow.learntAt().isAfter(period.until()));
     }
 
     /** Whether {@code payout} was made after our own refund ({@code send}) had succeeded, so that whoever made it could see that refund. */

@@ -42,7 +42,7 @@ public record SeenMoney(PaymentBooks books, long batchId, Instant uploadedAt) {
     }
 
     /** Whether another refund is open or paid that is newer than the one with this id. */
-    public boolean hasRefundAfter(long refundId) {
+    private boolean hasRefundAfter(long refundId) {
         return otherRefunds().anyMatch(refund -> refund.id() > refundId);
     }
 

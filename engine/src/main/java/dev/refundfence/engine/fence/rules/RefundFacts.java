@@ -1,8 +1,6 @@
 package dev.refundfence.engine.fence.rules;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
-import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.StopReason;
@@ -26,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
  * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed, or, for a send that
  *     is being retried, when the provider's circuit breaker last probed; null if never
- * @param trust what a database failover may have lost about the refund
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
  *     refund was not waiting
  * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
@@ -37,17 +34,12 @@ public record RefundFacts(
         @Nullable Instant firstSentAt,
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
-        DatabaseTrust trust,
         @Nullable Wait waitBefore,
         @Nullable Instant firstSentUnderAnyKeyAt,
         boolean isBatchCancelled) {
 
     public RefundFacts {
         calls = List.copyOf(calls);
-    }
-
-    public @Nullable FailoverDoubt failoverDoubt() {
-        return trust.doubt();
     }
 
     /** Why and since when the refund's calls fail to reach the provider, counting the current claim; null if the refund is not waiting. */
@@ -82,38 +74,29 @@ public record RefundFacts(
         return calls.stream().filter(Call::isUndeclinedSendThatMayHaveArrived).toList();
     }
 
-    /** When the latest send began, counting one that the database may have lost; empty if there is none. */
+    /** When the latest send began; empty if there is none. */
     public Optional<Instant> lastSendBegunAt() {
-        return latestStartIncludingLost(begunSends());
+        return latestStart(begunSends());
     }
 
-    /** When the latest send without an answer began, counting one that the database may have lost; empty if none. */
+    /** When the latest send without an answer began; empty if there is none. */
     public Optional<Instant> lastUnansweredSendAt() {
-        return latestStartIncludingLost(sendsThatMayHaveArrived().stream()
+        return latestStart(sendsThatMayHaveArrived().stream()
                 .filter(send -> send.outcome() == null || send.outcome() == OutcomeKind.UNKNOWN));
     }
 
-    private Optional<Instant> latestStartIncludingLost(Stream<Call> sends) {
-        return Stream.concat(
-                        sends.map(Call::begunAt),
-                        Stream.ofNullable(failoverDoubt()).map(FailoverDoubt::until))
-                .max(Comparator.naturalOrder());
+    private static Optional<Instant> latestStart(Stream<Call> sends) {
+        return sends.map(Call::begunAt).max(Comparator.naturalOrder());
     }
 
-    /** The time from which a look-up shows every send that has arrived, and every send that the database has lost. */
+    /** The time from which a look-up shows every send that has arrived. */
     public Instant sendsVisibleFrom(ProviderContract contract) {
-        Instant recorded =
-                lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
-        FailoverDoubt doubt = failoverDoubt();
-        return doubt == null || recorded.isAfter(doubt.lostSendVisibleFrom(contract))
-                ? recorded
-                : doubt.lostSendVisibleFrom(contract);
+        return lastSendBegunAt().orElse(Instant.EPOCH).plus(contract.lookup().visibilityDelay());
     }
 
-    /** Whether the current claim is a look-up, although every send was declined or never arrived, and the database has lost none. */
+    /** Whether the current claim is a look-up, although every send was declined or never arrived. */
     public boolean isLookUpOfSurelyUnpaidRefund() {
         return action == NextAction.RECONCILE
-                && failoverDoubt() == null
                 && undeclinedSendsThatMayHaveArrived().isEmpty();
     }
 
@@ -240,7 +223,6 @@ public record RefundFacts(
     /**
      * When the refund's time limits start: at its first send, or at its first claim if nothing was sent. After a
      * declined send, which may be weeks old, they start at the first send that was not declined, if there is one.
-     * Claims from before a database failover do not count.
      */
     public Optional<Instant> timeLimitsStart() {
         return undeclinedSendsThatMayHaveArrived().stream()
@@ -248,32 +230,20 @@ public record RefundFacts(
                 .findFirst()
                 .map(Call::begunAt)
                 .or(() -> Optional.ofNullable(firstSentAt))
-                .or(() -> calls.stream()
-                        .map(Call::claimedAt)
-                        .filter(this::isAfterLostCommits)
-                        .findFirst());
+                .or(() -> calls.stream().map(Call::claimedAt).findFirst());
     }
 
     /**
      * Since when the refund's outcome is unknown: normally {@link #timeLimitsStart}. If no recorded send can have
      * paid, it is the start of the latest series of unanswered look-ups. For example, a refund has waited three days for a dispute to end
-     * when commits are lost or a worker dies. If a look-up then times out, the time limit starts now, not three days ago.
+     * when a worker dies. If a look-up then times out, the time limit starts now, not three days ago.
      */
     Optional<Instant> outcomeUnknownSince() {
         return !sendsThatMayHaveArrived().isEmpty()
                 ? timeLimitsStart()
-                : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE
-                                && (failoverDoubt() == null
-                                        || (call.isInconclusive() && call.outcome() != OutcomeKind.NOT_FOUND)))
-                        .stream()
+                : latestCallsWhile(call -> call.kind() == NextAction.RECONCILE).stream()
                         .map(Call::claimedAt)
-                        .filter(this::isAfterLostCommits)
                         .findFirst();
-    }
-
-    private boolean isAfterLostCommits(Instant time) {
-        FailoverDoubt doubt = failoverDoubt();
-        return doubt == null || !time.isBefore(doubt.until());
     }
 
     private Stream<Call> begunSends() {

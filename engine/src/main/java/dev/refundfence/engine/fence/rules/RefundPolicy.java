@@ -7,7 +7,6 @@ import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.fence.rules.Decision.Fail;
 import dev.refundfence.engine.fence.rules.Decision.ManualReview;
 import dev.refundfence.engine.fence.rules.Decision.Reschedule;
-import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Ambiguous;
@@ -71,22 +70,6 @@ public final class RefundPolicy {
     }
 
     /**
-     * After a database failover: whether look-ups have ruled out a send that the database lost, and the refund is so new that no cancel or
-     * operator's decision can have been lost.
-     */
-    public static boolean areLostCommitsRuledOut(RefundFacts facts, ProviderContract contract) {
-        FailoverDoubt doubt = facts.failoverDoubt();
-        return doubt != null && !doubt.needsOperatorDecision() && new AbsenceCheck(facts, contract).isConfirmed();
-    }
-
-    /** After a database failover: whether further look-ups could tell nothing more about a send that may be lost. */
-    public static boolean areLookUpsForLostSendExhausted(RefundFacts facts, ProviderContract contract) {
-        return !contract.lookup().findsWithoutId()
-                || new AbsenceCheck(facts, contract).isConfirmed()
-                || facts.isFailureReportedAfter(facts.sendsVisibleFrom(contract));
-    }
-
-    /**
      * The decision for a refund about which a hint has arrived during the call. For example, the webhook "succeeded" overtakes the reply
      * "pending". That reply is no answer to the webhook, so a look-up follows after {@code wait}, in place of the next poll or a review.
      */
@@ -105,7 +88,6 @@ public final class RefundPolicy {
     private Decision decideOnOutcome(ProviderOutcome outcome) {
         if ((outcome instanceof NotFound || outcome instanceof Declined)
                 && facts.isLatestCallNotFound()
-                && facts.failoverDoubt() == null
                 && facts.mustLookUpInsteadOfResending(contract)) {
             return onSendOfCancelledBatchNotFound();
         }
@@ -185,7 +167,7 @@ public final class RefundPolicy {
     private Decision onFailed(Failed failed) {
         // If only one send may have reached the provider, the failure is final. Some providers execute a failed refund
         // again when another send arrives, so after several sends, wait until none of them can arrive any more.
-        boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1 || facts.failoverDoubt() != null;
+        boolean hasOtherSend = facts.sendsThatMayHaveArrived().size() > 1;
         if (!hasOtherSend
                 || contract.key().resend().keepsFailedRefundsFailed()
                 || isFailureAfterLastPossibleArrival()) {
@@ -204,10 +186,6 @@ public final class RefundPolicy {
             return new Fail(failed.code());
         }
         String text = "failed (" + failed.code() + ")";
-        Decision lostSendDecision = decideIfSendMayBeLost(text);
-        if (lostSendDecision != null) {
-            return lostSendDecision;
-        }
         // From the review, an operator can have the refund sent under a new key, so no send of ours may still be
         // under way. Unless the provider has accepted one of our sends, the failure may be that of a refund which
         // somebody made by hand under our key, and our own request may still be carried out.
@@ -257,10 +235,6 @@ public final class RefundPolicy {
         if (contract.key().resend().storesRefusals() && facts.hasDeclinedSend()) {
             return new Fail(declined.code());
         }
-        Decision lostSendDecision = decideIfSendMayBeLost(text);
-        if (lostSendDecision != null) {
-            return lostSendDecision;
-        }
         if (!facts.everySendWasDeclined()) {
             return mayResendToLearnOutcome(declined)
                             && resendOrReview(text + ", and another send got no answer") instanceof Reschedule again
@@ -284,31 +258,6 @@ public final class RefundPolicy {
                     Explanation.because(text + "; that is the provider's stored reply, so it is sent under a new key"));
         }
         return onRefusalThatMayPass(reason, text);
-    }
-
-    /**
-     * After a database failover, a send whose record was lost may have paid although the provider's answer says "not paid". Returns a
-     * further look-up or a review in that case; null if the answer can be trusted.
-     */
-    private @Nullable Decision decideIfSendMayBeLost(String text) {
-        FailoverDoubt doubt = facts.failoverDoubt();
-        if (doubt == null || areLostCommitsRuledOut(facts, contract)) {
-            return null;
-        }
-        if (areLookUpsForLostSendExhausted(facts, contract)) {
-            return review(
-                    ReviewReason.LOST_COMMITS, text + "; the database may have lost a cancel, a decision or a send");
-        }
-        String why = text + "; a send that the database has lost may not show yet";
-        // The time limit runs from the first inconclusive look-up, not from the send: the refusal that led here may be
-        // weeks old, and stays the refund's outcome while every look-up fails.
-        Optional<Instant> lookUpsFailingSince = facts.latestInconclusiveLookUps().stream()
-                .map(RefundFacts.Call::claimedAt)
-                .filter(doubt.lostSendVisibleFrom(contract)::isBefore)
-                .findFirst();
-        return hasExpired(contract.timeLimits().unknownFor(), lookUpsFailingSince)
-                ? review(ReviewReason.OUTCOME_UNKNOWN, why)
-                : lookUpAfter(Backoff.longer(absenceCheck.untilNextLookUp(now), lookUpBackoff()), why);
     }
 
     /**
@@ -368,18 +317,12 @@ public final class RefundPolicy {
         Duration grace = reason == wait.cause() && !followsSettledReport(reason)
                 ? Duration.ZERO
                 : contract.timeLimits().unknownFor();
-        // A refund that waits because a database failover may have lost webhooks never goes to review: operators accept
-        // that risk once, for all refunds.
-        if (reason != StopReason.WEBHOOK_GAP
-                && !timeUntilReview(wait).plus(grace).isPositive()
-                && !isFirstOverdueStopWithNewCause(reason, wait)) {
+        if (!timeUntilReview(wait).plus(grace).isPositive() && !isFirstOverdueStopWithNewCause(reason, wait)) {
             return reviewAfterTimeLimit(wait, why);
         }
         int tries = facts.unsentCallsOfCurrentWait().size();
         Duration poll = contract.timeLimits().pollDelayIgnoringWebhooks(Math.max(0, tries - 1));
         Duration pause = switch (reason) {
-            // No backoff is needed: the refund cannot be claimed for a call while the gap lasts.
-            case WEBHOOK_GAP -> Duration.ZERO;
             case NOT_CAPTURED ->
                 Backoff.shorter(
                         timeUntilReview(wait),
@@ -434,7 +377,6 @@ public final class RefundPolicy {
         Duration limit = switch (wait.cause()) {
             case NOT_CAPTURED -> MAX_WAIT_FOR_CAPTURE;
             case SELLER_DISCONNECTED -> MAX_WAIT_FOR_SELLER;
-            case WEBHOOK_GAP -> limits.pendingFor();
             default -> limits.unknownFor();
         };
         Instant changed = facts.pauseChangedAt();
@@ -486,9 +428,7 @@ public final class RefundPolicy {
         if (isUnknownForTooLong()) {
             return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
-        if (facts.isLookUpUnsupported()
-                && facts.failoverDoubt() == null
-                && !facts.sendsThatMayHaveArrived().isEmpty()) {
+        if (facts.isLookUpUnsupported() && !facts.sendsThatMayHaveArrived().isEmpty()) {
             // The provider does not support the look-up, so only a resend can reveal the outcome, while it remembers
             // the key.
             return isResendAllowedNow() && resendOrReview(text) instanceof Reschedule again
@@ -511,7 +451,6 @@ public final class RefundPolicy {
                 .map(RefundFacts.Call::claimedAt)
                 .findFirst();
         return facts.everySendWasDeclined()
-                && facts.failoverDoubt() == null
                 && contract.lookup().findsWithoutId()
                 && since.isPresent()
                 && !hasExpired(contract.timeLimits().unknownFor(), since);
@@ -519,10 +458,6 @@ public final class RefundPolicy {
 
     private Decision onNotFound(NotFound notFound) {
         String text = "the provider did not find the refund (" + notFound.how() + ")";
-        Decision lostSendDecision = contract.lookup().findsWithoutId() ? decideIfSendMayBeLost(text) : null;
-        if (lostSendDecision != null) {
-            return lostSendDecision;
-        }
         if (facts.sendsThatMayHaveArrived().isEmpty()) {
             return onNoSendReachedProvider();
         }
@@ -561,9 +496,8 @@ public final class RefundPolicy {
 
     /** The time until an unanswered send can no longer arrive, when a last look-up is due; null if none is needed or possible. */
     private @Nullable Duration untilLastLookUp() {
-        boolean isNeeded = facts.failoverDoubt() == null
-                && contract.lookup().findsWithoutId()
-                && facts.needsLookUpAfterUnansweredSend(this::latestArrivalOfSend);
+        boolean isNeeded =
+                contract.lookup().findsWithoutId() && facts.needsLookUpAfterUnansweredSend(this::latestArrivalOfSend);
         return isNeeded
                 ? Duration.between(
                         now, latestArrivalOfSend(facts.lastUnansweredSendAt().orElseThrow()))

@@ -37,6 +37,7 @@ public final class RefundTransitions {
             new Row(RUNNING, TransitionCause.RESCHEDULED, READY, null),
             new Row(RUNNING, TransitionCause.FAILED, FAILED, "refund.failed"),
             new Row(RUNNING, TransitionCause.REVIEW, MANUAL_REVIEW, "refund.manual_review"),
+            new Row(READY, TransitionCause.DATA_LOSS, MANUAL_REVIEW, "refund.manual_review"),
             new Row(READY, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
             new Row(MANUAL_REVIEW, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
             new Row(MANUAL_REVIEW, TransitionCause.REOPENED, READY, null),

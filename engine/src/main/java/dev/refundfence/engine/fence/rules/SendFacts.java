@@ -39,7 +39,7 @@ public record SendFacts(
      * The refund that is to be sent or looked up.
      *
      * @param lacksApproval whether it needs an approval and has none
-     * @param neededOperator whether it needed an approval, has been in review, or had to be checked after a database failover
+     * @param neededOperator whether it needed an approval or has been in review
      * @param overruled the stop reasons that brought it to review, and despite which operators have ordered it to be sent
      */
     public record Refund(

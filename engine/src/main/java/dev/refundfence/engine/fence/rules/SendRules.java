@@ -3,13 +3,11 @@ package dev.refundfence.engine.fence.rules;
 import static dev.refundfence.provider.StopReason.BATCH_CANCELLED;
 import static dev.refundfence.provider.StopReason.CAPTURED_LESS;
 import static dev.refundfence.provider.StopReason.CAPTURE_ENDED;
-import static dev.refundfence.provider.StopReason.DATABASE_IN_DOUBT;
 import static dev.refundfence.provider.StopReason.DISPUTED;
 import static dev.refundfence.provider.StopReason.DISPUTE_LOST;
 import static dev.refundfence.provider.StopReason.EXCEEDS_REFUNDABLE;
 import static dev.refundfence.provider.StopReason.KEY_TOO_OLD;
 import static dev.refundfence.provider.StopReason.LOOK_UP_FIRST;
-import static dev.refundfence.provider.StopReason.LOST_COMMITS;
 import static dev.refundfence.provider.StopReason.NOT_APPROVED;
 import static dev.refundfence.provider.StopReason.NOT_CAPTURED;
 import static dev.refundfence.provider.StopReason.OTHER_MONEY_UNCONFIRMED;
@@ -21,7 +19,6 @@ import static dev.refundfence.provider.StopReason.REFUNDED_OUTSIDE;
 import static dev.refundfence.provider.StopReason.REFUNDS_UNEXPLAINED;
 import static dev.refundfence.provider.StopReason.STALLED;
 import static dev.refundfence.provider.StopReason.TRANSFER_UNAPPROVED;
-import static dev.refundfence.provider.StopReason.WEBHOOK_GAP;
 import static dev.refundfence.provider.StopReason.WRONG_ACCOUNT;
 
 import dev.refundfence.core.NextAction;
@@ -29,8 +26,6 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.books.rules.SameDebt;
 import dev.refundfence.engine.books.rules.SameDebt.Verdict;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
-import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
@@ -86,16 +81,7 @@ public final class SendRules {
         onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
         onAnyCall(WRONG_ACCOUNT,          SendRules::isAccountNotConfigured,  "this instance is not configured for the account"),
         onSend(PAUSED,                    SendRules::pauseNote),
-
-        // After a database failover. These come before any row that ends the refund, because a send that the database
-        // has lost may have paid it.
-        onSend(DATABASE_IN_DOUBT,         SendRules::lossCheckNote),
-        onSend(LOOK_UP_FIRST,             SendRules::mustLookUpLostSend,      "the database may have lost a send"),
-        onSend(WEBHOOK_GAP,               SendRules::isBlockedByWebhookGap,   "webhooks about the payment may have been lost"),
-        onSend(OTHER_MONEY_UNCONFIRMED,   SendRules::mayLostSendArrive,       "a lost send may still reach the provider"),
-        onSend(LOST_COMMITS,              SendRules::lostCommitsNote),
         onSend(BATCH_CANCELLED,           SendRules::isSentButBatchCancelled, "its batch was cancelled"),
-        onSend(DATABASE_IN_DOUBT,         SendRules::isCancelRequested,       "it or its batch was cancelled"),
         onSend(LOOK_UP_FIRST,             SendRules::isResendAfterCancel,     "its batch was cancelled, so it is not sent again"),
 
         // Two findings of the payment's read come early, because they make the checks of our own records pointless.
@@ -142,23 +128,14 @@ public final class SendRules {
 
             case UNREACHABLE, CREDENTIALS_REFUSED -> Effect.RETRY.then(ReviewReason.PROVIDER_UNREACHABLE);
             case ASKED_TO_WAIT -> Effect.RETRY.then(ReviewReason.REFUSED_FOR_NOW);
-            case STALLED,
-                    WRONG_ACCOUNT,
-                    PAUSED,
-                    DATABASE_IN_DOUBT,
-                    NOT_APPROVED,
-                    PAYMENT_UNREAD,
-                    REQUEST_CANNOT_BE_RENDERED -> Effect.RETRY.then(ReviewReason.INTERNAL_ERROR);
+            case STALLED, WRONG_ACCOUNT, PAUSED, NOT_APPROVED, PAYMENT_UNREAD, REQUEST_CANNOT_BE_RENDERED ->
+                Effect.RETRY.then(ReviewReason.INTERNAL_ERROR);
             case DISPUTED -> Effect.RETRY.then(ReviewReason.PAYMENT_DISPUTED);
             case OTHER_MONEY_UNCONFIRMED, REFUNDS_UNEXPLAINED -> Effect.RETRY.then(ReviewReason.REFUNDED_OUTSIDE);
 
-            // This review never happens: the refund waits without a time limit until operators accept that webhooks may
-            // be lost.
-            case WEBHOOK_GAP -> Effect.WAIT.then(ReviewReason.LOST_COMMITS);
             case NOT_CAPTURED -> Effect.WAIT.then(ReviewReason.NOT_CAPTURED);
             case SELLER_DISCONNECTED -> Effect.WAIT.then(ReviewReason.SELLER_DISCONNECTED);
 
-            case LOST_COMMITS -> Effect.REVIEW.then(ReviewReason.LOST_COMMITS);
             case TRANSFER_UNAPPROVED -> Effect.REVIEW.then(ReviewReason.TRANSFER_UNAPPROVED);
             case REFUNDED_OUTSIDE -> Effect.REVIEW.then(ReviewReason.REFUNDED_OUTSIDE);
             case CAPTURED_LESS -> Effect.REVIEW.then(ReviewReason.CAPTURED_LESS);
@@ -183,7 +160,7 @@ public final class SendRules {
         LOOK_UP,
         /** Try again with backoff, until the provider's time limit for unknown outcomes: one day at the shipped providers. */
         RETRY,
-        /** Wait longer: 25 days for a capture, 7 days for a seller, and without a limit for a webhook gap. */
+        /** Wait longer: 25 days for a capture, and 7 days for a seller. */
         WAIT,
         REVIEW,
         /** Go to manual review now, but retry instead if an earlier send may have been executed. */
@@ -203,7 +180,6 @@ public final class SendRules {
 
     private final SendFacts facts;
     private final RefundFacts history;
-    private final DatabaseTrust trust;
     private final PaymentBooks books;
     private final PaymentBooks.Refund refund;
     private final SameDebt sameDebt;
@@ -211,10 +187,9 @@ public final class SendRules {
     private SendRules(SendFacts facts) {
         this.facts = facts;
         this.history = facts.refund().history();
-        this.trust = history.trust();
         this.books = facts.payment().books();
         this.refund = books.refund(facts.refund().id());
-        this.sameDebt = new SameDebt(books, refund, trust.loss());
+        this.sameDebt = books.sameDebt(refund);
     }
 
     public static @Nullable Refused findReasonToStop(SendFacts facts) {
@@ -237,16 +212,6 @@ public final class SendRules {
     }
 
     /**
-     * Whether the last call was stopped because a database failover may have lost webhooks, and operators have not accepted that risk yet.
-     * The refund then waits without a time limit, even if an earlier send may have reached the provider.
-     */
-    public static boolean isHeldForWebhookGap(RefundFacts history) {
-        return history.trust().hasWebhookGap()
-                && !history.calls().isEmpty()
-                && history.calls().getLast().stopReason() == WEBHOOK_GAP;
-    }
-
-    /**
      * Why the refund must be held, which means that it has no due time and nothing polls it; null if it is not held. An
      * approval or a dispute can take weeks, so neither holds a refund whose send may have paid: its
      * time limits must keep running.
@@ -254,9 +219,7 @@ public final class SendRules {
     public static @Nullable HoldReason findHold(
             PaymentBooks books, long refundId, RefundFacts history, boolean lacksApproval, boolean disputed) {
         PaymentBooks.Refund refund = books.refund(refundId);
-        if (history.failoverDoubt() != null) {
-            return null;
-        }
+
         if ((lacksApproval || disputed)
                 && history.undeclinedSendsThatMayHaveArrived().isEmpty()
                 && !books.sameDebt(refund).hasLostDisputeSinceAcceptance()) {
@@ -295,54 +258,9 @@ public final class SendRules {
         return facts.pause() == null ? null : "paused: " + facts.pause();
     }
 
-    private @Nullable String lossCheckNote() {
-        return switch (trust.check()) {
-            case PASSED -> null;
-            case OVERDUE -> "this instance's regular check of the database is overdue";
-            case RESTARTED, FAILED -> "the database may have lost commits";
-        };
-    }
-
-    private boolean isBlockedByWebhookGap() {
-        return sameDebt.mayBeHiddenByWebhookGap(trust, contract());
-    }
-
-    private boolean mustLookUpLostSend() {
-        return trust.doubt() != null && contract().lookup().findsWithoutId();
-    }
-
-    // Wait until a send that the database has lost can no longer arrive. Otherwise our new send could be declined and
-    // fail the refund, and the lost send be carried out afterwards.
-    private boolean mayLostSendArrive() {
-        FailoverDoubt doubt = trust.doubt();
-        return doubt != null && facts.now().isBefore(doubt.lostSendVisibleFrom(contract()));
-    }
-
-    private @Nullable String lostCommitsNote() {
-        if (trust.mayLostKeyHaveExpired(contract(), facts.now())) {
-            return "the key of a lost send may have expired";
-        }
-        FailoverDoubt doubt = trust.doubt();
-        if (doubt == null) {
-            return null;
-        }
-        if (!doubt.isSafeToSend(contract(), facts.now())) {
-            return "a cancel, a decision or a send may be lost";
-        }
-        // No look-up can tell whether the lost send has paid. Only a resend could, and these causes forbid one.
-        return isCancelRequested() || hasLostDispute() || lacksApproval() || isDisputed()
-                ? "a send may be lost, and no other may be made"
-                : null;
-    }
-
     // The cancel of a batch makes only its unsent refunds "cancelled". After a send, a refund fails instead.
     private boolean isSentButBatchCancelled() {
-        return isCancelRequested() && refund.batch() != null && refund.sent();
-    }
-
-    // This row only stops the send. The next try to claim the refund sees the cancel request and closes it.
-    private boolean isCancelRequested() {
-        return facts.refund().cancelRequested();
+        return facts.refund().cancelRequested() && refund.sent();
     }
 
     private boolean isResendAfterCancel() {
@@ -416,8 +334,7 @@ public final class SendRules {
     // In short (SameDebt has the exact rule): confirmed money that reached the customer in another way stops this
     // refund if it has the same amount, or if we learnt of it only after the request. Goodwill of 5.00 does not stop a
     // refund of 25.00 if we knew of it before, or if the provider dates it more than a day before the request. A lost
-    // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid, or
-    // may have done so in lost commits.
+    // dispute stops the refund at any age, and so does all such money once a refund of the payment has ended unpaid.
     private static @Nullable String possibleDuplicateNote(SameDebt sameDebt) {
         return Stream.concat(
                         sameDebt.outflows(Verdict.LIKELY).reversed().stream().map(Outflow::describe),

@@ -66,9 +66,8 @@ public record Wait(StopReason cause, Instant since) {
 
     private static int priority(StopReason cause) {
         return switch (cause) {
-            case WEBHOOK_GAP -> 0;
-            case NOT_CAPTURED, SELLER_DISCONNECTED -> 2;
-            default -> 1;
+            case NOT_CAPTURED, SELLER_DISCONNECTED -> 1;
+            default -> 0;
         };
     }
 }

@@ -28,7 +28,7 @@ public record AloneAllowance(long perPaymentMinor, long leftTodayMinor, List<Act
      * The most that one operator may refund or decide now; never negative.
      *
      * <p>Each refund counts once for its payment, with its largest amount. Otherwise an owner who has refunded 40.00 within a limit of 50.00
-     * could not decide that refund's review. Money that may be a send lost in a failover counts too, because its act was lost with it.
+     * could not decide that refund's review.
      * A refund that was cancelled before its send counts only for the day, so a mistyped 45.00 leaves room for the right 15.00.
      *
      * @param books all of the payment's books
@@ -53,7 +53,7 @@ public record AloneAllowance(long perPaymentMinor, long leftTodayMinor, List<Act
                 .stream()
                 .mapToLong(Long::longValue)
                 .sum();
-        long leftOfPayment = perPaymentMinor - ofPaymentDecisions - ofOtherRefunds - books.possiblyLostSendsMinor();
+        long leftOfPayment = perPaymentMinor - ofPaymentDecisions - ofOtherRefunds;
         return Math.max(0, Math.min(leftOfPayment, leftTodayMinor));
     }
 }

@@ -103,7 +103,7 @@ public record DecisionFacts(
     }
 
     public SameDebt sameDebt() {
-        return new SameDebt(books, refund(), history().facts().trust().loss());
+        return books.sameDebt(refund());
     }
 
     /** Null unless the payment has an outflow with this id. */

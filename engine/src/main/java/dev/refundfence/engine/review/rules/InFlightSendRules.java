@@ -3,7 +3,6 @@ package dev.refundfence.engine.review.rules;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
-import dev.refundfence.engine.trust.rules.DatabaseTrust.LossCheck;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
@@ -13,14 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
- * provider. That includes a send whose record a database failover may have lost. A returned {@link Refused} is null if the decision is
+ * provider. A returned {@link Refused} is null if the decision is
  * allowed.
  */
 record InFlightSendRules(SendHistory history, ProviderContract contract) {
-
-    private static final Refused DATABASE_MAY_HAVE_LOST_SEND = new Refused(
-            Obstacle.LOOK_UP_FIRST,
-            "the database may have lost a send: once it is resumed with --new-database, use look_up_again first");
 
     /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
@@ -32,9 +27,7 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     /** For recording the refund as paid by a provider's refund that our send did not make. Our send might then pay a second time. */
     @Nullable
     Refused refusalToAdoptOutsideRefund() {
-        return facts().lastUnansweredSendAt().isPresent() || facts().trust().mayLackCommits()
-                ? refusalToEndUnpaid()
-                : null;
+        return facts().lastUnansweredSendAt().isPresent() ? refusalToEndUnpaid() : null;
     }
 
     /** For declaring that the provider's refund did not pay. Some providers retry a failed refund when an unanswered send arrives late. */
@@ -62,7 +55,7 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     @Nullable
     Refused refusalToSendUnderNewKey() {
         Refused refused = refusalToResend();
-        return refused == null && (!isEverySendDeclined() || facts().trust().mayHaveLostSend())
+        return refused == null && !isEverySendDeclined()
                 ? new Refused(
                         Obstacle.LOOK_UP_FIRST,
                         "an earlier send may have been carried out, so a changed request could be a second refund:"
@@ -71,14 +64,7 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     }
 
     private @Nullable Refused refusalWhileSendMayArrive() {
-        if (facts().trust().check() == LossCheck.FAILED) {
-            return DATABASE_MAY_HAVE_LOST_SEND;
-        }
-        if (facts().trust().check() == LossCheck.RESTARTED) {
-            return new Refused(
-                    Obstacle.TOO_EARLY,
-                    "the database has just restarted, and is checked for lost sends; decide in a minute");
-        }
+
         Duration untilArrived = facts().lastSendBegunAt()
                 .map(sent -> Duration.between(history.now(), endOfWaitForSend(sent)))
                 .orElse(Duration.ZERO);
@@ -105,25 +91,22 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
 
     private boolean mayIdempotencyKeyHaveExpired() {
         // After a failure the idempotency key's age does not matter, because the next send uses a new key.
-        return (!history.hasRetryableFailure() && facts().isKeyTooOld(contract, history.now()))
-                || facts().trust().mayLostKeyHaveExpired(contract, history.now());
+        return !history.hasRetryableFailure() && facts().isKeyTooOld(contract, history.now());
     }
 
     // After a retryable failure operators need not wait: RefundPolicy starts the review only when no recorded send can
     // still be executed.
     private boolean isInReviewAfterRetryableFailure() {
-        return isInReview() && facts().failoverDoubt() == null && history.hasRetryableFailure();
+        return isInReview() && history.hasRetryableFailure();
     }
 
     private boolean isEverySendDeclined() {
-        return facts().failoverDoubt() == null && !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
+        return !facts().maySendHaveMovedMoney(contract) && facts().hasDeclinedSend();
     }
 
-    // The time after which a send that began at "sent" can no longer arrive. If a failover may have lost a send, this
-    // includes the time until a refund shows in the provider's look-ups, because only those can reveal that send.
+    // The time after which a send that began at "sent" can no longer arrive.
     private Instant endOfWaitForSend(Instant sent) {
-        return sent.plus(
-                facts().failoverDoubt() == null ? contract.timeLimits().maxInFlight() : contract.sendVisibleWithin());
+        return sent.plus(contract.timeLimits().maxInFlight());
     }
 
     private boolean isInReview() {

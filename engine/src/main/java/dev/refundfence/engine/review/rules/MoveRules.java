@@ -21,9 +21,8 @@ public final class MoveRules {
      * @param isVisible whether the operator may see the caller that gets the payment
      * @param isIdTaken whether that caller has a payment of the same id
      * @param hasWaitingLine whether a started batch has a line for the payment that is not a refund yet
-     * @param mayHaveLostSend whether a failover may have lost a refund that its caller has not repeated yet
      */
-    public record Facts(boolean isVisible, boolean isIdTaken, boolean hasWaitingLine, boolean mayHaveLostSend) {}
+    public record Facts(boolean isVisible, boolean isIdTaken, boolean hasWaitingLine) {}
 
     /** Whether no refund was sent or paid, and all money that has left the payment is known from its provider. */
     static boolean isNothingSent(PaymentBooks books) {
@@ -57,10 +56,6 @@ public final class MoveRules {
             return new Refused(
                     Obstacle.NOT_APPLICABLE, "a batch is about to refund this payment; cancel that batch first");
         }
-        return move.mayHaveLostSend()
-                ? new Refused(
-                        Obstacle.WEBHOOK_GAP,
-                        "a failover may have lost a refund of this payment: close that gap first, see the command webhook-gap")
-                : null;
+        return null;
     }
 }

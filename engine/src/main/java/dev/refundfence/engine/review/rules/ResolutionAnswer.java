@@ -42,8 +42,7 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         PAYMENT_DISPUTED,
         /** Before a bank transfer we fetch the payment from its provider. That failed, or contradicts what the caller registered. */
         PAYMENT_UNREAD,
-        /** A failover may have lost webhooks about the payment, and the provider cannot be asked instead. */
-        WEBHOOK_GAP,
+
         /** The refund's caller has cancelled it. */
         CANCEL_REQUESTED,
         /** Our last request to pay the refund may still be executed, or we must ask the provider about the refund before rejecting it. */

@@ -185,7 +185,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                 : firstRefusal(
                                         this::refusalIfCancelled,
                                         this::refusalIfMayBePaidElsewhere,
-                                        this::refusalIfWebhookGap,
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
@@ -259,15 +258,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return facts.reviewed().cancelRequested()
                 ? new Refused(
                         Obstacle.CANCEL_REQUESTED,
-                        "its caller has cancelled it: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
-                : null;
-    }
-
-    private @Nullable Refused refusalIfWebhookGap() {
-        return facts.sameDebt().mayBeHiddenByWebhookGap(facts.history().facts().trust(), contract)
-                ? new Refused(
-                        Obstacle.WEBHOOK_GAP,
-                        "a failover may have lost webhooks about this payment: close that gap first, see the command webhook-gap")
+                        "its batch is cancelled: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
                 : null;
     }
 
@@ -293,7 +284,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         if (!isInReview()) {
             return null;
         }
-        // Check the provider's last refusal too: a later lost reply, failover or outage replaces the review's
+        // Check the provider's last refusal too: a later lost reply or outage replaces the review's
         // reason, which then no longer shows that refusal.
         return Stream.concat(
                         Stream.ofNullable(facts.reviewed().reviewReason()),

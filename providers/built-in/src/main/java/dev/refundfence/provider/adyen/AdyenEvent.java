@@ -231,7 +231,7 @@ record AdyenEvent(Json item) {
 
     /**
      * Reads REFUNDED_REVERSED: a paid refund has bounced back to the merchant. The event may have a {@code pspReference} of its own, so our
-     * idempotency key identifies the refund. If we know no such refund, as after a database failover, the hint stops the payment's refunds.
+     * idempotency key identifies the refund. If we know no such refund, as after a database restore, the hint stops the payment's refunds.
      */
     private WebhookMessage refundBouncedMessage() {
         ParsedRefund named = parseRefund(item.string("pspReference"), Status.FAILED);
