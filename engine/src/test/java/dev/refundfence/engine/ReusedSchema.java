@@ -1,5 +1,7 @@
 package dev.refundfence.engine;
 
+import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
@@ -18,7 +20,7 @@ record ReusedSchema(SchemaAccess access, HikariDataSource pool) {
 
     private static final Queue<ReusedSchema> SPARE = new ConcurrentLinkedQueue<>();
 
-    /** With empty tables. */
+    /** With the tables as a migration leaves them. */
     static ReusedSchema take() {
         ReusedSchema spare = SPARE.poll();
         if (spare != null) {
@@ -44,6 +46,7 @@ record ReusedSchema(SchemaAccess access, HikariDataSource pool) {
             DefaultSchema.DEFAULT_SCHEMA
                     .getTables()
                     .forEach(table -> owner.deleteFrom(table).execute());
+            owner.insertInto(RECOVERY_STATE).set(RECOVERY_STATE.ID, 1).execute();
         }
     }
 }

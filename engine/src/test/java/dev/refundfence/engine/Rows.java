@@ -1,7 +1,6 @@
 package dev.refundfence.engine;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
-import static dev.refundfence.engine.schema.Tables.COMMIT_COUNTERS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -243,12 +242,6 @@ public final class Rows {
                 StoreFixture.LEDGER,
                 reason,
                 reason));
-    }
-
-    /** The counter of the only instance, which has made one commit at a time. A commit raises it unless it has another witness. */
-    public long countedCommits() {
-        return transactions.read(sql ->
-                sql.fetchOptional(COMMIT_COUNTERS).map(row -> row.getCommits()).orElse(0L));
     }
 
     public void resumeSends() {

@@ -12,7 +12,6 @@ import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.inbox.OrphanMatcher;
@@ -168,7 +167,6 @@ class ScaleTest {
         var outbox = new EventOutbox(transactions);
         Map<String, Runnable> tasks = new LinkedHashMap<>();
         tasks.put("gauges", new BacklogCounts(transactions)::read);
-        tasks.put("left-over holds", () -> new Holds(transactions).reevaluateAfterFailover(PAGE));
         tasks.put("top-ups", () -> new LowBalances(transactions).releaseToppedUp(PAGE));
         tasks.put("orphan matching", () -> new OrphanMatcher(transactions).matchNext(PAGE));
         var inReview =

@@ -13,11 +13,10 @@ import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Schema;
-import dev.refundfence.engine.db.Seal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -32,10 +31,11 @@ import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundIntake;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -209,23 +209,18 @@ public final class StoreFixture implements AutoCloseable {
         return new DatabaseLogin(access.url(), access.user(), access.password());
     }
 
-    /** With a registry of its own, and a lease that no slow machine outlasts. */
-    public FailoverMonitor watch() {
-        return new FailoverMonitor(
-                transactions,
-                new InMemoryBindingStore(),
-                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
+    /** The commands of recovery mode for the ledger, with a detector of their own. */
+    public Recovery recovery() {
+        return new Recovery(transactions, new DataLossDetector(transactions), Set.of(LEDGER));
     }
 
-    /** Ann and Bob accept every open webhook gap. */
-    public void acceptGaps() {
-        var gaps = new WebhookGaps(transactions, STAFF);
-        gaps.listOpen()
-                .forEach(gap -> gaps.propose(
-                        gap.provider(), gap.version(), new Proposal.Justification("ticket", "sent again"), "ann"));
-        gaps.listOpen()
-                .forEach(gap -> resolutions.approve(
-                        gap.proposal().id(), gap.proposal().effect(), "bob", Resolutions.DecisionMode.SINGLE));
+    /** Ann turns recovery mode on, ends it with "data may be lost", and resumes the ledger. */
+    public void recoverFromDataLoss() {
+        var by = new AuditInfo("ann", "restored a backup");
+        Recovery recovery = recovery();
+        recovery.start(by);
+        recovery.endWithDataLoss(by);
+        rows.resumeSends();
     }
 
     public Claims claims(Duration lease) {
@@ -447,10 +442,7 @@ public final class StoreFixture implements AutoCloseable {
     public void asOwner(String statement) {
         DatabaseLogin migration = new DatabaseLogin(access.url(), access.migrationUser(), access.migrationPassword());
         try (HikariDataSource owner = Databases.pool(migration, "time", 1)) {
-            new Transactions(owner).write(sql -> {
-                Seal.ignore(sql);
-                return sql.execute(statement);
-            });
+            new Transactions(owner).write(sql -> sql.execute(statement));
         }
     }
 

@@ -5,19 +5,14 @@ import static dev.refundfence.engine.batch.BatchFixture.ANN;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AutoClose;
@@ -71,25 +66,6 @@ class BatchFailuresTest {
         shop.runWithoutSends();
 
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(11);
-    }
-
-    @Test
-    void that_wait_begins_again_after_a_seal() {
-        long id = shop.approved(tickets(11));
-        send(1, 10, RECEIVED);
-        var monitor = new FailoverMonitor(
-                new Transactions(shop.store.pool),
-                new InMemoryBindingStore(),
-                new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ofHours(1), false));
-        var move = new PlannedMove(monitor);
-        var ada = new AuditInfo("ada", "an upgrade");
-        move.seal(ada);
-        shop.store.asOwner("UPDATE refund_jobs SET first_sent_at = first_sent_at - INTERVAL 5 MINUTE");
-        move.unseal(PlannedMove.Destination.SAME_SERVER, ada);
-
-        shop.runWithoutSends();
-
-        assertThat(shop.batch(id).acceptedLines()).isEqualTo(10);
     }
 
     @Test

@@ -1,12 +1,10 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.engine.batch.BatchFixture.ANN;
 import static dev.refundfence.engine.batch.BatchFixture.BOB;
 import static dev.refundfence.engine.batch.BatchFixture.CALLER;
-import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.key;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
@@ -21,18 +19,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.AnswerWord;
-import dev.refundfence.engine.InMemoryBindingStore;
-import dev.refundfence.engine.Reports;
-import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.DailyLimits;
@@ -43,13 +35,10 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
-import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -63,8 +52,6 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
 @Tag("service")
@@ -93,20 +80,6 @@ class BatchRunTest {
         assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
         assertThat(shop.store.rows.events(0)).containsExactly("batch.finished");
         assertThat(shop.reports.chartPoints(id, 5).getLast().paid()).isEqualTo(12);
-    }
-
-    @Test
-    void loss_of_the_commit_that_accepted_lines_stops_sends_before_any_check() {
-        StoreFixture store = shop.store;
-        store.watch().check();
-        Fence single = store.held();
-        shop.approved(List.of(line("line", store.payment(), 100L)));
-        long before = store.rows.countedCommits();
-
-        shop.runner().advanceStartedBatches();
-        store.rows.execute("UPDATE commit_counters SET commits = " + before);
-
-        assertThat(store.begin(single, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DATABASE_IN_DOUBT));
     }
 
     /** A runner's first transaction lists the batches with their cursors. */
@@ -431,185 +404,7 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_cancel_that_a_failover_has_lost_pays_nothing_and_a_lost_payout_is_not_called_cancelled(
-            boolean isApprovalLostToo) {
-        long id = shop.approved(tickets(2));
-        if (isApprovalLostToo) {
-            shop.store.asOwner("UPDATE batches SET state = 'checked', started_at = NULL, approved_by = NULL");
-        }
-        // The old primary has accepted both lines, paid the first, and confirmed a cancel.
-        failOverAfterPayingFirstLine();
-
-        shop.runAndSend();
-        assertThat(shop.batch(id).pause()).isEqualTo(isApprovalLostToo ? null : BatchPauseReason.FAILOVER);
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
-
-        shop.batches.cancel(id, ANN, "once more");
-        runAndLookUp(id);
-
-        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
-        assertThat(shop.sends()).isZero();
-    }
-
-    @Test
-    void the_daily_limit_does_not_keep_a_cancelled_batch_from_looking_for_a_lost_payout() {
-        long id = shop.approved(tickets(2));
-        failOverAfterPayingFirstLine();
-        shop.dailyLimits = Map.of("EUR", 1_000L);
-
-        shop.batches.cancel(id, ANN, null);
-        runAndLookUp(id);
-
-        assertThat(shop.lines(id).getFirst().outcome()).isEqualTo(PAID);
-        assertThat(shop.sends()).isZero();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_line_is_not_refused_because_its_own_lost_payout_has_been_reported(boolean isCancelled) {
-        var whole = new Money(1_500, "EUR");
-        shop.store.paymentIntake.register(
-                new Payment(SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), whole));
-        long id = shop.approved(List.of(line("k-1", "order-1", null)));
-        failOverAfterPayingFirstLine();
-        String payout = "re-" + lostSendOf("k-1").providerKey();
-        Reports.prove(
-                shop.store,
-                new ReportedRefund(payout, List.of("debit-1"), whole, ReportedRefund.Status.SUCCEEDED, null));
-        shop.runWithoutSends();
-
-        if (isCancelled) {
-            shop.batches.cancel(id, ANN, null);
-        } else {
-            shop.batches.resume(id, ANN);
-        }
-        runAndLookUp(id);
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
-    }
-
-    @Test
-    void after_a_failover_a_line_whose_payment_has_a_new_refund_is_looked_up_and_never_sent() {
-        String payment = shop.store.payment();
-        long id = shop.checked(CALLER, List.of(line("k-1", payment, 1_500L), line("k-2", payment, 2_000L)));
-        shop.finish(shop.store.claim(shop.store.accepted(payment)));
-        failOverAfterPayingFirstLine();
-
-        shop.start(id, CALLER);
-        for (int hour = 0; hour < 3; hour++) {
-            runAndLookUp(id);
-            shop.store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR,"
-                    + " called_at = called_at - INTERVAL 1 HOUR");
-        }
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 1));
-    }
-
-    @Test
-    void after_a_failover_an_unconfirmed_line_is_looked_up_because_a_lost_start_may_have_confirmed_it() {
-        long id = shop.checked(
-                CALLER, List.of(carrying("first", "order-1", "debit-1", 1_500L), line("k-1", "order-1", 1_500L)));
-        failOverAfterPayingFirstLine();
-
-        shop.start(id, CALLER);
-        runAndLookUp(id);
-
-        assertThat(shop.lines(id).getLast().outcome()).isEqualTo(PAID);
-        assertThat(shop.payouts("k-1")).isOne();
-    }
-
-    @Test
-    void a_preview_whose_start_a_failover_may_have_lost_does_not_expire() {
-        long id = shop.checked(ANN, tickets(1));
-        failOverAfterPayingFirstLine();
-        shop.store.asOwner("UPDATE batches SET changed_at = changed_at - INTERVAL 8 DAY");
-
-        shop.checkUploads();
-
-        assertThat(shop.batch(id).state()).isEqualTo(BatchState.CHECKED);
-    }
-
-    @Test
-    void no_refund_of_a_batch_is_sent_between_an_adoption_and_the_runners_pause() {
-        long id = shop.approved(tickets(1));
-        shop.store.watch().check();
-        shop.runWithoutSends();
-        shop.store.rows.execute("UPDATE database_identity SET epoch = epoch + 1");
-
-        shop.finish(shop.store.claim(shop.job("k-1")));
-        assertThat(shop.sends()).isZero();
-
-        shop.runWithoutSends();
-        shop.batches.resume(id, ANN);
-        shop.runAndSend();
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
-    }
-
-    @Test
-    void equal_lines_of_one_file_need_no_person_after_a_failover() {
-        failOverAfterPayingFirstLine();
-        shop.store.rows.execute("UPDATE database_identity SET doubt_until = lost_until + INTERVAL 30 DAY");
-        long id = shop.checked(
-                CALLER, List.of(carrying("a", "order-2", "debit-2", 1_500L), line("b", "order-2", 1_500L)));
-        shop.confirm(id, CALLER);
-
-        // Look-ups at different times must first confirm that no lost send has paid a line.
-        for (int hour = 0; hour < 3; hour++) {
-            runAndLookUp(id);
-            shop.store.rows.execute("UPDATE refund_attempts SET claimed_at = claimed_at - INTERVAL 1 HOUR,"
-                    + " called_at = called_at - INTERVAL 1 HOUR");
-        }
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
-    }
-
-    /** The old primary has paid k-1, and the new one knows of no accepted line. */
-    private void failOverAfterPayingFirstLine() {
-        var watch = new FailoverMonitor(
-                shop.store.transactions,
-                new InMemoryBindingStore(),
-                new FailoverMonitor.Settings(Duration.ofHours(1), Duration.ofDays(30), Duration.ZERO, false));
-        watch.check();
-        shop.provider.carryOut(lostSendOf("k-1"));
-        shop.store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        shop.store.payment();
-        shop.store.acceptGaps();
-        // The window in which callers repeat their lost requests is over.
-        shop.store.rows.execute("UPDATE database_identity SET lost_until = UTC_TIMESTAMP(6) - INTERVAL 3 HOUR,"
-                + " cancels_lost_until = lost_until, doubt_until = lost_until");
-        shop.store.asOwner(
-                "UPDATE batches SET started_at = started_at - INTERVAL 4 HOUR, created_at = created_at - INTERVAL 4 HOUR");
-    }
-
-    private void runAndLookUp(long id) {
-        shop.runAndSend();
-        for (int turn = 0; turn < 3; turn++) {
-            for (LineResult line : shop.lines(id)) {
-                if (line.outcome() == WAITING) {
-                    shop.store.rows.isDue(shop.job(line.key()));
-                    shop.finish(shop.store.claim(shop.job(line.key())));
-                }
-            }
-        }
-    }
-
     private void declineNext(ProviderOutcome.Declined refusal) {
         shop.provider.answersNext(send -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
-    }
-
-    private static SendRequest lostSendOf(String key) {
-        return new SendRequest(
-                key(key),
-                LEDGER,
-                StoreFixture.CONTRACT.key().keyOf(key(key)),
-                "debit-1",
-                new Money(1_500, "EUR"),
-                null,
-                null,
-                Instant.EPOCH,
-                new SendRequest.CallerFields("order-1", "", Map.of()));
     }
 }

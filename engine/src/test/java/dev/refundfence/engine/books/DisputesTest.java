@@ -187,17 +187,6 @@ class DisputesTest {
         return selects(session) - before;
     }
 
-    @Test
-    void report_that_names_no_payment_is_witnessed() {
-        store.watch().check();
-        long before = store.rows.countedCommits();
-        var report = new Dispute("a", List.of(), Dispute.Status.LOST, null, Instant.ofEpochSecond(1_796_040_000));
-
-        new EvidenceInbox(store.transactions).store(SOURCE, report);
-
-        assertThat(store.rows.countedCommits()).isGreaterThan(before);
-    }
-
     private static long selects(Transactions session) {
         return session.read(
                 sql -> sql.fetchSingle("SHOW SESSION STATUS LIKE 'Com_select'").get(1, Long.class));

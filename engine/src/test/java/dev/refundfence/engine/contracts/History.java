@@ -6,7 +6,6 @@ import dev.refundfence.engine.fence.evidence.Observation;
 import dev.refundfence.engine.fence.rules.ClaimFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ProviderOutcome;
@@ -48,14 +47,7 @@ final class History {
                 .findFirst()
                 .orElse(null);
         return new RefundFacts(
-                calls.getLast().kind(),
-                firstSentAt,
-                calls,
-                null,
-                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
-                ClaimFacts.waitBefore(calls),
-                firstSentAt,
-                false);
+                calls.getLast().kind(), firstSentAt, calls, null, ClaimFacts.waitBefore(calls), firstSentAt, false);
     }
 
     private Attempt next() {

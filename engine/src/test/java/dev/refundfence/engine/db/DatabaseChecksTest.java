@@ -48,7 +48,7 @@ class DatabaseChecksTest {
     void engine_that_ignores_locks_and_checks_is_refused() {
         try (StoreFixture odd = StoreFixture.on(DatabaseServer.shared())) {
             odd.asOwner("ALTER TABLE heartbeats ENGINE = MyISAM");
-            odd.asOwner("ALTER TABLE database_identity DROP CONSTRAINT ck_database_identity_one_row");
+            odd.asOwner("ALTER TABLE recovery_state DROP CONSTRAINT ck_recovery_state_one_row");
 
             assertThatThrownBy(new DatabaseChecks(odd.transactions, odd.login())::run)
                     .isInstanceOf(IllegalStateException.class)

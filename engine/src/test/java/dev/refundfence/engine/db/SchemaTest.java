@@ -50,7 +50,7 @@ class SchemaTest {
                 "UPDATE cases SET digest = 'x'",
                 "UPDATE suspect_answers SET paid = TRUE",
                 "DELETE FROM suspect_answers",
-                "DELETE FROM lost_periods",
+                "DELETE FROM recovery_state",
                 "UPDATE payments SET caller = 'x'",
                 "UPDATE payments SET payment_id = 'x'",
                 "UPDATE refund_jobs SET amount_minor = 1",

@@ -308,24 +308,6 @@ class AdmissionsTest {
     }
 
     @Test
-    void a_cancel_that_had_to_wait_for_the_database_is_carried_out_although_the_refund_is_held() {
-        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(request, "ann");
-        admitted().forEach(this::claim);
-        store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ZERO);
-        store.cancels.cancel(request.key());
-        assertThat(store.rows.job(store.rows.jobId(request.key())).getCancelRequested())
-                .isTrue();
-
-        store.transactions.witnesses().renewLease(System.nanoTime(), Duration.ofHours(1));
-
-        assertThat(admitted())
-                .map(this::claim)
-                .extracting(ClaimAnswer::result)
-                .containsExactly(ClaimAnswer.Result.CLOSED);
-    }
-
-    @Test
     void a_pause_and_an_unchecked_database_stop_sends_but_not_look_ups() {
         Fence lost = store.sending();
         store.rows.leaseIsOver(lost.jobId());

@@ -101,7 +101,7 @@ class FenceStatementsTest {
 
     @ParameterizedTest
     @EnumSource
-    void fence_whose_attempt_was_issued_again_after_lost_commits_matches_nothing(Statement statement) {
+    void fence_whose_attempt_was_issued_again_after_a_restore_matches_nothing(Statement statement) {
         assertThat(statement.matches(newFence(store.held().jobId(), 1))).isFalse();
     }
 

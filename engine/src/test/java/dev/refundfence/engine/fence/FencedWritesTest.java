@@ -95,7 +95,7 @@ class FencedWritesTest {
         assertThat(store.rows.job(zombie.jobId())).isEqualTo(before);
     }
 
-    // The attempt is not enough: after a failover that lost a COMMIT, another claim may have the same number.
+    // The attempt is not enough: after a restore of the database, another claim may have the same number.
     @ParameterizedTest
     @EnumSource(Write.class)
     void claim_of_the_same_number_and_another_id_changes_no_row(Write write) {

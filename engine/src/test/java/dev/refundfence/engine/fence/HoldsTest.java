@@ -47,7 +47,6 @@ class HoldsTest {
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
 
-    private final Holds holds = new Holds(store.transactions);
     private final String payment = store.payment();
     private final long job = store.accepted(payment);
 
@@ -74,7 +73,6 @@ class HoldsTest {
         store.claim(job);
 
         assertThat(store.rows.job(job).getDueAt()).isNull();
-        assertThat(holds.reevaluateAfterFailover(10)).isEmpty();
         assertThat(new BacklogCounts(store.transactions).read().oldestAgeSeconds())
                 .containsEntry("ledger", 0L);
     }

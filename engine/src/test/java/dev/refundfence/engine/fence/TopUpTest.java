@@ -15,7 +15,6 @@ import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.Resolutions;
@@ -257,23 +256,6 @@ class TopUpTest {
 
         call(job, SEND, REPLAYED);
 
-        assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
-    }
-
-    @Test
-    void a_replayed_refusal_answers_no_other_send_after_lost_commits() {
-        long job = store.accepted();
-        Fence stalled = stalledSend(job);
-        Fence resend = store.claimed(job);
-        begin(resend, SEND);
-        FailoverMonitor watch = store.watch();
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new ProviderControls.ProviderControl.AuditInfo("ann", "checked"), true);
-
-        store.answered(resend, SEND, REPLAYED);
-
-        assertThat(store.rows.attempt(resend).getOutcome()).isEqualTo(OutcomeKind.DECLINED);
         assertThat(store.rows.attempt(stalled).getOutcome()).isNull();
     }
 

@@ -96,7 +96,8 @@ class TransitionsTest {
             case RESCHEDULED -> rescheduled(store.sending());
             case FAILED -> failed(store.refused());
             case REVIEW -> reviewed(store.sending());
-            case CANCELLED -> row.from() == RefundState.READY ? cancelled(store.accepted()) : cancelledInReview();
+            case CANCELLED -> cancelled(row.from() == RefundState.READY ? store.accepted() : in(row.from()));
+            case DATA_LOSS -> afterDataLoss(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
             case LOOK_UP_AGAIN, SEND_AGAIN ->
                 decided(
@@ -129,10 +130,9 @@ class TransitionsTest {
                         .getId());
     }
 
-    private static long cancelledInReview() {
-        long job = in(RefundState.MANUAL_REVIEW);
-        store.rows.execute("UPDATE refund_jobs SET cancel_requested = TRUE WHERE id = " + job);
-        return decided(job, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
+    private static long afterDataLoss(long job) {
+        store.recoverFromDataLoss();
+        return job;
     }
 
     private static long cancelled(long job) {

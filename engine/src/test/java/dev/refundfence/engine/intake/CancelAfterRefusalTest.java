@@ -25,7 +25,6 @@ class CancelAfterRefusalTest {
 
     @BeforeEach
     void refuse() {
-        store.watch().check();
         Fence fence = store.sending();
         store.answered(fence, NextAction.SEND, new ProviderOutcome.Declined("early", ReviewReason.NOT_CAPTURED, false));
         store.write(
@@ -50,13 +49,6 @@ class CancelAfterRefusalTest {
     void nor_while_a_payout_is_recorded_under_its_key() {
         reportWithoutLookUp(new ProviderOutcome.Succeeded("pr-1"));
         store.rows.execute("DELETE FROM unread_evidence");
-
-        assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
-    }
-
-    @Test
-    void nor_while_the_database_may_have_lost_a_later_send() {
-        store.rows.execute("UPDATE database_identity SET unadopted = TRUE");
 
         assertThat(cancel()).isInstanceOf(CancelAnswer.InProgress.class);
     }

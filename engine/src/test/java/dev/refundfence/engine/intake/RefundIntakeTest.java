@@ -196,7 +196,7 @@ class RefundIntakeTest {
                 .orElseThrow()
                 .payment()
                 .providerRef();
-        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true, false, false);
+        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true);
         var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, null, 0, null, null);
 
         AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, terms, line));

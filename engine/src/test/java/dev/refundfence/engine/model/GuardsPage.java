@@ -47,7 +47,8 @@ final class GuardsPage {
                 ## What the model leaves out
 
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
-                - A failover that loses a confirmed COMMIT has [its own model](../explanation/failover.md#how-a-loss-is-noticed).
+                - The database keeps what it commits. [Recovery mode](../how-to/restore.md) handles a restore, and `FenceStatementsTest` checks that the
+                  claim id rejects a fence whose attempt number was issued twice.
                 - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md#guards), disputes, acceptance, forged messages,
                   held refunds, cancels after a refusal, unapproved bank transfers,
                   an amount that differs from the refund request, and a listing that never ends.

@@ -16,6 +16,7 @@ import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog.Entry;
 import dev.refundfence.engine.report.AuditLog.Filter;
 import dev.refundfence.engine.review.Approver;
@@ -58,10 +59,9 @@ class AuditLogTest {
                 .markHandled(List.of(store.returned(store.closedAsSucceeded().jobId())), "cy", "told her");
         new OperatorActions(store.transactions)
                 .record(new OperatorActions.Action("bob", OperatorActions.Kind.LOG_IN, null, null, null));
-        var watch = store.watch();
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'restored'");
-        watch.adopt(new AuditInfo("bob", "restored"), true);
+        Recovery recovery = store.recovery();
+        recovery.start(new AuditInfo("bob", "planned move"));
+        recovery.endWithNothingLost(new AuditInfo("bob", "moved"));
         store.asOwner("UPDATE operator_actions SET at = (SELECT MIN(at) FROM dismissed_orphans)"
                 + " WHERE action = 'dismiss_orphan'");
     }
@@ -161,7 +161,8 @@ class AuditLogTest {
                         "cy redrive refund.succeeded e1: it is back",
                         "cy handle_return null: told her",
                         "bob log_in null: null",
-                        "bob adopt_database null: restored");
+                        "bob start_recovery null: planned move",
+                        "bob end_recovery nothing was lost: moved");
     }
 
     @Test

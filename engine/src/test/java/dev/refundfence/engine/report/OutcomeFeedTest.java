@@ -1,6 +1,5 @@
 package dev.refundfence.engine.report;
 
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,9 +104,8 @@ class OutcomeFeedTest {
 
     @Test
     void a_cursor_that_the_feed_cannot_continue_gives_a_gap_and_one_that_it_can() {
-        String beforeAdoption = (epoch() - 1) + "." + new PageCursor(now().minusSeconds(600), 0).text();
 
-        assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1), beforeAdoption})
+        assertThat(new String[] {null, epoch() + ".junk", cursorOfDaysAgo(30), cursorOfDaysAgo(-1)})
                 .allSatisfy(cursor -> {
                     OutcomeFeed.Page page = feed.after(StoreFixture.SHOP, cursor);
                     assertThat(page.gap()).isTrue();
@@ -130,13 +128,16 @@ class OutcomeFeedTest {
     }
 
     @Test
-    void after_an_adoption_or_a_long_absence_the_feed_lists_what_it_still_has_since_the_old_cursor() {
+    void after_a_data_loss_or_a_long_absence_the_feed_lists_what_it_still_has_since_the_old_cursor() {
         long job = store.accepted();
         Instant at = now().minus(Duration.ofDays(2));
         store.transactions.write(sql -> insertReturn(sql, job, at));
-        String beforeAdoption = (epoch() - 1) + "." + new PageCursor(at.plusSeconds(600), 0).text();
+        String beforeLoss = epoch() + "." + new PageCursor(at.plusSeconds(600), 0).text();
+        assertThat(feed.after(StoreFixture.SHOP, beforeLoss).gap()).isFalse();
 
-        assertThat(List.of(beforeAdoption, cursorOfDaysAgo(40))).allSatisfy(cursor -> {
+        store.recoverFromDataLoss();
+
+        assertThat(List.of(beforeLoss, cursorOfDaysAgo(40))).allSatisfy(cursor -> {
             OutcomeFeed.Page gap = feed.after(StoreFixture.SHOP, cursor);
             assertThat(List.of(gap.gap(), gap.hasMore())).containsOnly(true);
             assertThat(keys(feed.after(StoreFixture.SHOP, gap.nextCursor()))).containsExactly(key(job));
@@ -159,9 +160,8 @@ class OutcomeFeedTest {
     }
 
     private static long epoch() {
-        return store.transactions.read(sql -> sql.fetchOptional(DATABASE_IDENTITY)
-                .map(identity -> identity.getEpoch())
-                .orElse(0L));
+        Instant lossAt = store.recovery().status().lastDataLossAt();
+        return lossAt == null ? 0 : lossAt.toEpochMilli();
     }
 
     private static Instant now() {

@@ -20,8 +20,6 @@ import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.intake.AloneLimits;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -38,7 +36,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.Waits;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -294,7 +291,7 @@ class ActingAloneTest {
 
     @Test
     void neither_a_batchs_line_nor_a_decision_in_bulk_is_made_alone() {
-        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", false, false, false);
+        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", false);
         var at = store.payments
                 .find(StoreFixture.SHOP, payment)
                 .orElseThrow()
@@ -390,24 +387,6 @@ class ActingAloneTest {
                         refund(payment, 2_000),
                         decide(transfer(payment, 1_001))))
                 .containsExactly(ALONE, ALONE, WAITS, WAITS);
-    }
-
-    @Test
-    void a_failover_renews_neither_the_days_sum_nor_the_payments_limit() {
-        FailoverMonitor watch = store.watch();
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        assertThat(refund(store.payment(), 1)).as("before the adoption").isEqualTo(WAITS);
-
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        assertThat(refund(store.payment(), 1)).as("on the day of the loss").isEqualTo(WAITS);
-
-        // Ann's two refunds of 20.00 were sent, and their records were lost. The provider dates only one.
-        desk.outside(payment, 2_000, Instant.now().minus(Duration.ofHours(1)));
-        desk.outside(payment, 2_000, true);
-        store.asOwner("""
-                UPDATE database_identity SET lost_from = lost_from - INTERVAL 2 DAY, lost_until = lost_until - INTERVAL 2 DAY""");
-        assertThat(List.of(refund(payment, 1_001), refund(payment, 1_000))).containsExactly(WAITS, ALONE);
     }
 
     @Test

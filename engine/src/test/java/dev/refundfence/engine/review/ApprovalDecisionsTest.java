@@ -100,17 +100,6 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void repeated_rejection_is_witnessed_because_the_first_commit_may_have_gone_unconfirmed() {
-        approvals.reject(shown, "no", "bob");
-        store.watch().check();
-        long before = store.rows.countedCommits();
-
-        assertThat(approvals.reject(shown, "no", "bob")).isEqualTo("rejected");
-
-        assertThat(store.rows.countedCommits()).isGreaterThan(before);
-    }
-
-    @Test
     void approval_waits_for_a_refund_that_is_being_accepted_and_is_then_refused() {
         try (var accepting = Paused.at(PausePoint.BEFORE_COMMIT, () -> store.accepted(payment))) {
             var approving = CompletableFuture.supplyAsync(() -> approvals.approve(shown, "bob"));

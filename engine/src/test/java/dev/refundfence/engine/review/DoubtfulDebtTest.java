@@ -38,7 +38,7 @@ class DoubtfulDebtTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DECLINED_AFTER_UNKNOWN", "LOST_COMMITS", "PROVIDER_UNREACHABLE"})
+    @CsvSource({"DECLINED_AFTER_UNKNOWN", "DATA_LOSS", "PROVIDER_UNREACHABLE"})
     void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
         var sender = store.sending();
         store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));

@@ -16,8 +16,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.VisibleCallers;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
@@ -162,22 +160,6 @@ class MovePaymentTest {
         assertThat(batches.lines(batches.checked(BatchFixture.ANN, List.of(line(null)))))
                 .extracting(LineResult::message)
                 .containsExactly(Payment.MOVED_AWAY_MESSAGE);
-    }
-
-    @Test
-    void after_a_failover_it_stays_until_the_callers_have_repeated_their_requests() {
-        FailoverMonitor watch = store.watch();
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.WEBHOOK_GAP);
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        store.rows.execute(
-                "UPDATE database_identity SET lost_from = lost_from - INTERVAL 3 HOUR, lost_until = lost_until - INTERVAL 3 HOUR");
-        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.WEBHOOK_GAP);
-
-        store.acceptGaps();
-
-        desk.apply(move());
     }
 
     private Proposal move() {

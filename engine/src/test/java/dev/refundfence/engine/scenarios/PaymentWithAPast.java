@@ -8,12 +8,9 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
@@ -39,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -194,25 +190,6 @@ abstract class PaymentWithAPast {
     /** What the customer has got by each refund at the provider, in minor units. */
     List<Long> paid() {
         return provider.refunds.stream().map(DashboardProvider.Refund::gone).toList();
-    }
-
-    /** The database has lost commits, and new requests may still repeat lost ones. */
-    static void failOverTwoHoursAgo() {
-        failOverTwoHoursAgoWithOpenGaps();
-        store.acceptGaps();
-    }
-
-    static void failOverTwoHoursAgoWithOpenGaps() {
-        var watch = new FailoverMonitor(
-                store.transactions,
-                new InMemoryBindingStore(),
-                new FailoverMonitor.Settings(Duration.ofMinutes(10), Duration.ofDays(30), Duration.ZERO, false));
-        watch.check();
-        store.rows.execute("UPDATE database_identity SET server = 'the old primary'");
-        watch.adopt(new AuditInfo("ann", "the replica was behind"), true);
-        store.rows.execute(Stream.of("lost_from", "lost_until", "cancels_lost_until")
-                .map(column -> column + " = " + column + " - INTERVAL 2 HOUR")
-                .collect(Collectors.joining(", ", "UPDATE database_identity SET ", "")));
     }
 
     /** Works on the refund until it has ended or is in review, and returns its state. */

@@ -94,8 +94,7 @@ class PersonalContentTest {
         Map<String, List<Object>> after = columns();
         assertThat(before.keySet())
                 .filteredOn(column -> !OF_A_PAYMENT.contains(column)
-                        && !column.matches(
-                                ".*content_since|metadata_index.*|batch_lines.cells|heartbeats.*|commit_counters.*"))
+                        && !column.matches(".*content_since|metadata_index.*|batch_lines.cells|heartbeats.*"))
                 .allSatisfy(column -> assertThat(after.get(column)).as(column).containsAll(before.get(column)));
     }
 
@@ -254,7 +253,7 @@ class PersonalContentTest {
     @Test
     void reason_of_a_rejection_is_erased_even_after_the_refund_has_lost_its_failure_code() {
         ValidRefundRequest refund = rejected();
-        // As when a failover has lost its send, and operators book the payout later.
+        // As when a restore has lost its send, and operators book the payout later.
         store.rows.execute("UPDATE refund_jobs SET failure_code = NULL");
 
         assertThat(erase(refund.paymentId())).isInstanceOf(ErasureResult.Erased.class);

@@ -44,7 +44,6 @@ class PaymentBooksTest {
                 List.of(),
                 Collections.nCopies(10_000, line),
                 List.of(),
-                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
@@ -110,7 +109,6 @@ class PaymentBooksTest {
                 List.of(refund),
                 List.of(ours, theirs),
                 List.of(),
-                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
@@ -158,7 +156,6 @@ class PaymentBooksTest {
                         null,
                         List.of(refund),
                         List.of(outflow),
-                        List.of(),
                         List.of(),
                         PaymentBooks.SummedRefunds.NONE,
                         PaymentBooks.ReadState.NOT_NEEDED)

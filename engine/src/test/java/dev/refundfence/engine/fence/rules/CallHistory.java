@@ -6,7 +6,6 @@ import static dev.refundfence.core.NextAction.SEND;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.fence.rules.RefundFacts.Call;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
@@ -109,7 +108,6 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
                 firstSentAt,
                 calls,
                 pauseChangedAt,
-                new DatabaseTrust(DatabaseTrust.LossCheck.PASSED, false, null, null, null),
                 ClaimFacts.waitBefore(calls),
                 firstSentAt,
                 isBatchCancelled);

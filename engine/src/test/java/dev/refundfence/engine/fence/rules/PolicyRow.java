@@ -223,13 +223,6 @@ enum PolicyRow {
     NOT_SENT_ALTERED("NotSent", "the stored send request does not match the refund", "review request_altered", """
             at once | claim-send 0 | altered | usual | 1 | review request_altered
             """),
-    NOT_SENT_LOST_COMMITS(
-            "NotSent",
-            "the refund is in doubt after a failover, and neither a look-up nor its key can tell; [that page](../explanation/failover.md) has the other rules for it",
-            "review lost_commits",
-            """
-            at once | claim-send 0 | lost_commits | usual | 1 | review lost_commits
-            """),
     NOT_SENT_TRANSFER(
             "NotSent",
             "a proposal of `paid_another_way` is neither approved nor dismissed",

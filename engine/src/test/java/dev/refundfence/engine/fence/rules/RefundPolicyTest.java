@@ -118,7 +118,6 @@ class RefundPolicyTest {
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
-            case "lost_commits" -> new NotSent(StopReason.LOST_COMMITS);
             case "altered" -> new NotSent(StopReason.REQUEST_ALTERED);
             case "disputed" -> new NotSent(StopReason.DISPUTED);
             case "transfer" -> new NotSent(StopReason.TRANSFER_UNAPPROVED);

@@ -8,8 +8,6 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.contracts.Archetype;
-import dev.refundfence.engine.trust.rules.DatabaseTrust;
-import dev.refundfence.engine.trust.rules.FailoverDoubt;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
@@ -28,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,9 +40,8 @@ class SendRulesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             nothing                                 |                     |
-            paused, new server                      | PAUSED              |
+            paused                                  | PAUSED              |
             paused, disputed                        | PAUSED              | DISPUTED
-            new server, lost after                  | DATABASE_IN_DOUBT    |
             lost after, unapproved, disputed        | DISPUTE_LOST        |
             lost before                             | REFUNDED_OUTSIDE    |
             unapproved, disputed                    | NOT_APPROVED        | APPROVAL
@@ -66,11 +62,6 @@ class SendRulesTest {
             our other 30 after                      |                     |
             our other 30 after, another ended unpaid | REFUNDED_OUTSIDE   |
             old key                                 | KEY_TOO_OLD         |
-            send lost                               |                     |
-            send lost, lost after                   | LOST_COMMITS        |
-            webhooks lost, lost after               | WEBHOOK_GAP         |
-            send lost, unapproved                   | LOST_COMMITS        |
-            send lost, disputed                     | LOST_COMMITS        |
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
@@ -89,14 +80,6 @@ class SendRulesTest {
                 .isEqualTo(hold);
     }
 
-    @Test
-    void a_late_check_of_the_database_stops_a_send_without_suggesting_a_failover() {
-        Refused refusal = SendRules.findReasonToStop(facts(List.of("check overdue"), PaymentRead.NOT_READ, Set.of()));
-
-        assertThat(refusal.reason()).isEqualTo(StopReason.DATABASE_IN_DOUBT);
-        assertThat(refusal.note()).contains("overdue").doesNotContain("lost");
-    }
-
     /** The payment is registered with 100 minor units of EUR. An empty amount means that the provider gave no answer. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -107,7 +90,6 @@ class SendRulesTest {
             100 | USD                        |                     | PAYMENT_CURRENCY_DIFFERS
             100 | USD, disputed              | CAPTURED_LESS       | PAYMENT_CURRENCY_DIFFERS
             100 | USD, paused                |                     | PAUSED
-            100 | USD, new server            |                     | DATABASE_IN_DOUBT
             100 | disputed                   |                     | DISPUTED
             100 | open at provider           | DISPUTED            | DISPUTED
             99  | nothing                    |                     | CAPTURED_LESS
@@ -146,7 +128,6 @@ class SendRulesTest {
     private static SendFacts facts(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
         Instant now = AFTER.plusSeconds(60);
         Instant longAgo = now.minus(Duration.ofDays(60));
-        Instant yesterday = now.minus(Duration.ofDays(1));
         boolean wasSent = facts.contains("old key");
         var history = new RefundFacts(
                 NextAction.SEND,
@@ -155,12 +136,6 @@ class SendRulesTest {
                         ? List.of(new RefundFacts.Call(new Attempt(1), NextAction.SEND, longAgo, longAgo, null, null))
                         : List.of(),
                 null,
-                new DatabaseTrust(
-                        lossCheck(facts),
-                        facts.contains("webhooks lost"),
-                        facts.contains("send lost") ? new FailoverDoubt(yesterday, yesterday, false, true) : null,
-                        null,
-                        null),
                 null,
                 null,
                 false);
@@ -172,13 +147,6 @@ class SendRulesTest {
                 new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled),
                 new SendFacts.Payment(
                         books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
-    }
-
-    private static DatabaseTrust.LossCheck lossCheck(List<String> facts) {
-        if (facts.contains("new server")) {
-            return DatabaseTrust.LossCheck.FAILED;
-        }
-        return facts.contains("check overdue") ? DatabaseTrust.LossCheck.OVERDUE : DatabaseTrust.LossCheck.PASSED;
     }
 
     private static Money captured(List<String> facts) {
@@ -207,7 +175,6 @@ class SendRulesTest {
                 facts.contains("both owed")
                         ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))
                         : List.of(),
-                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
     }
