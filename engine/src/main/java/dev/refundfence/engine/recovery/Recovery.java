@@ -120,7 +120,7 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
 
     private static void pause(DSLContext sql, String provider, AuditInfo by) {
         String earlier = ProviderControls.read(sql, provider).pauseReason();
-        String reason = earlier == null || earlier.startsWith(PAUSE_REASON)
+        String reason = earlier == null || earlier.equals(PAUSE_REASON)
                 ? PAUSE_REASON
                 : PAUSE_REASON + "; see the audit log for an earlier pause";
         ProviderControls.change(
