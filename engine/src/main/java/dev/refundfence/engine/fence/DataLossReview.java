@@ -3,7 +3,7 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 
@@ -15,12 +15,12 @@ public final class DataLossReview {
 
     private DataLossReview() {}
 
-    /** Moves a ready refund to review, unless its provider has accepted it. Returns whether it did. */
+    /** Moves a ready refund to review, unless its provider has accepted it or has just reported on it. Returns whether it did. */
     public static boolean startUnlessAccepted(LockedRefund refund) {
         boolean isAccepted =
                 refund.row.getProviderRefundId() != null && refund.history().mayCurrentKeyHavePaid();
-        boolean isAboutToClose = EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history());
-        return !isAccepted && !isAboutToClose && startIfUndecided(refund);
+        // Only new evidence ends a review, so evidence that has already arrived must be evaluated first.
+        return !isAccepted && refund.history().unread().isEmpty() && startIfUndecided(refund);
     }
 
     /**
@@ -48,8 +48,7 @@ public final class DataLossReview {
         return refund.sql.fetchExists(
                 REVIEW_RESOLUTIONS,
                 REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
-                REVIEW_RESOLUTIONS.RESOLUTION.in(
-                        Resolution.SEND_AGAIN, Resolution.SEND_WITHOUT_REVERSAL, Resolution.BOTH_OWED),
+                REVIEW_RESOLUTIONS.EFFECT_KIND.eq(MoneyEffect.SEND),
                 REVIEW_RESOLUTIONS.APPLIED_AT.gt(since));
     }
 }
