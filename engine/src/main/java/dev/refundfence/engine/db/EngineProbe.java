@@ -40,7 +40,6 @@ record EngineProbe(Transactions transactions) {
     }
 
     private static String insertProbeRow(DSLContext sql) {
-
         String probe = UUID.randomUUID().toString();
         sql.insertInto(HEARTBEATS)
                 .set(HEARTBEATS.INSTANCE, probe)

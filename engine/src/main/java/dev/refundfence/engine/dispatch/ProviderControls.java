@@ -62,7 +62,7 @@ public record ProviderControls(Transactions transactions) {
         }
 
         /** Whether sends were paused anew after an operator saw the controls with {@code seen} as their {@code changedAt}. */
-        public boolean hasUnseenPause(@Nullable Instant seen) {
+        private boolean hasUnseenPause(@Nullable Instant seen) {
             return sendsPaused && !Objects.equals(seen, changedAt);
         }
 

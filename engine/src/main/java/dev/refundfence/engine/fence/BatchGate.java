@@ -13,8 +13,8 @@ public enum BatchGate implements LowerCaseEnum {
     /** The refund has no batch, or its batch lets it be sent. */
     OPEN,
     /**
-     * The batch is paused (other than for the daily limit). Its refunds wait,
-     * except those whose earlier send may have paid the customer: they may be resent to get an outcome.
+     * The batch is paused (other than for the daily limit). Its refunds wait, except those whose earlier send may have paid the customer:
+     * they may be resent to get an outcome.
      */
     PAUSED,
     /** The batch is cancelled. Its unsent refunds are cancelled, and those whose sends have paid nothing fail. It resends only where no look-up can decide. */

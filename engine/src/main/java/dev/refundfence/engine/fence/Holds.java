@@ -160,7 +160,7 @@ public final class Holds {
             return null;
         }
 
-        // A refund with a requested cancel is not held, because a worker must pick it up to complete the cancel.
+        // A refund of a cancelled batch is not held, because a worker must pick it up to complete the cancel.
         if (refund.history().isCancelRequested()) {
             return null;
         }

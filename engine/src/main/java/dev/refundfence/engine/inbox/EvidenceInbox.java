@@ -267,7 +267,7 @@ public final class EvidenceInbox {
         }
     }
 
-    /** Applies the hint to the payments that it names, or has unregistered ones fetched later.  */
+    /** Applies the hint to the payments that it names, or has unregistered ones fetched later. */
     private static void applyPaymentHint(DSLContext sql, Origin origin, PaymentHint hint) {
         List<LockedPayment> payments =
                 LockedPayment.lock(sql, origin.provider(), origin.account(), hint.providerPaymentIds());

@@ -53,7 +53,6 @@ public record AloneLimits(Map<String, Long> perPayment, Map<String, Long> perDay
 
     private Function<PaymentsRecord, AloneAllowance> allowances(
             DSLContext sql, List<PaymentsRecord> payments, Instant now) {
-
         Map<String, Long> usedToday = sql.fetch(
                         DAILY_TOTALS_ALONE,
                         DAILY_TOTALS_ALONE.CURRENCY.in(perDay.keySet()),

@@ -65,7 +65,6 @@ public final class PaymentIntake {
      * @param history null if the payment has no earlier refunds
      */
     public RegisterAnswer register(Payment payment, @Nullable DeclaredHistory history) {
-
         return RegisterAnswer.catchingRefusal(() -> {
             try {
                 return writeRefusingHistoryConflicts(

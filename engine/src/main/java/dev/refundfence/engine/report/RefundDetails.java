@@ -29,7 +29,6 @@ public record RefundDetails(
         List<ResolutionRow> resolutions,
         @Nullable String hold,
         @Nullable String stopReason,
-
         @Nullable String requestedBy) {
 
     /**

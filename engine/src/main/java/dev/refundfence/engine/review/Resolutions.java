@@ -287,9 +287,8 @@ public final class Resolutions {
                 return rollBackWith(notThisApprover);
             }
             if (!stored.isAwaitingApproval()) {
-                // startsWith, because a send's
-                // stored text is only "send 15.00 EUR", while the approver's also names the payment's other
-                // refunds.
+                // startsWith, because a send's stored text is only "send 15.00 EUR", while the approver's also names
+                // the payment's other refunds.
                 return effect.startsWith(row.getEffect())
                         ? rollBackWith(answerForRepeatedRequest(row))
                         : rollBackWith(FACTS_CHANGED);
@@ -375,7 +374,6 @@ public final class Resolutions {
 
     private ResolutionAnswer withLockedProposal(
             long id, BiFunction<LockedSubject, ProposedResolution, TransactionResult<DecisionStep>> action) {
-
         return runDecision(null, (sql, read) -> {
             ProposedResolution found = ProposedResolution.find(sql, id);
             if (found == null || !VisibleCallers.isVisible(found.row().getCaller())) {
@@ -471,7 +469,6 @@ public final class Resolutions {
             SubjectRows rows,
             DecisionFacts facts,
             PaymentReadRules.@Nullable CompletedRead read) {
-
         static LockedSubject load(
                 @Nullable LockedRefund refund, SubjectRows rows, PaymentReadRules.@Nullable CompletedRead read) {
             return new LockedSubject(refund, rows, new DecisionFactsReader(rows).readLocked(), read);

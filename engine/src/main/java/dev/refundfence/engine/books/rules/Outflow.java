@@ -78,7 +78,7 @@ public record Outflow(
     }
 
     /** The start of the {@code reference} of every bank transfer that operators record. */
-    public static final String TRANSFER_PREFIX = "resolution-";
+    private static final String TRANSFER_PREFIX = "resolution-";
 
     /** The start of the {@code reference} of every transfer that a caller declares as an earlier refund. */
     public static final String DECLARED_TRANSFER_PREFIX = ParsedRefund.LOCAL_ID_PREFIX + "transfer-";

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses operators' decisions that are unsafe while a send (our call that asks the provider to pay the refund) may still reach the
- * provider. A returned {@link Refused} is null if the decision is
- * allowed.
+ * provider. A returned {@link Refused} is null if the decision is allowed.
  */
 record InFlightSendRules(SendHistory history, ProviderContract contract) {
 
@@ -64,7 +63,6 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     }
 
     private @Nullable Refused refusalWhileSendMayArrive() {
-
         Duration untilArrived = facts().lastSendBegunAt()
                 .map(sent -> Duration.between(history.now(), endOfWaitForSend(sent)))
                 .orElse(Duration.ZERO);

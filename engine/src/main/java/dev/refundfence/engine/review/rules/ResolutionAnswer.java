@@ -42,8 +42,7 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         PAYMENT_DISPUTED,
         /** Before a bank transfer we fetch the payment from its provider. That failed, or contradicts what the caller registered. */
         PAYMENT_UNREAD,
-
-        /** The refund's caller has cancelled it. */
+        /** The refund's batch is cancelled. */
         CANCEL_REQUESTED,
         /** Our last request to pay the refund may still be executed, or we must ask the provider about the refund before rejecting it. */
         TOO_EARLY,
