@@ -8,7 +8,7 @@ import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.UUID;
 
-/** Stores webhooks that describe a provider's refund and do not have our key. */
+/** Stores webhooks that describe a provider's refund. */
 public final class Reports {
     private Reports() {}
 
@@ -19,17 +19,18 @@ public final class Reports {
     }
 
     public static void hint(StoreFixture store, ReportedRefund told) {
-        deliver(store, told, false);
+        deliver(store, null, told, false);
     }
 
     public static void prove(StoreFixture store, ReportedRefund told) {
-        deliver(store, told, true);
+        deliver(store, null, told, true);
     }
 
-    private static void deliver(StoreFixture store, ReportedRefund told, boolean proof) {
+    /** {@code providerKey}: our idempotency key, if the webhook has it; may be null. */
+    public static void deliver(StoreFixture store, String providerKey, ReportedRefund told, boolean proof) {
         var event = new ProviderEvent(
                 UUID.randomUUID().toString(),
-                new ProviderEvent.RefundRef(null, told.providerRefundId()),
+                new ProviderEvent.RefundRef(providerKey, told.providerRefundId()),
                 send -> told.outcome(),
                 new Reply(told.status().word(), told.amount(), "{}"),
                 told);

@@ -1,5 +1,8 @@
 package dev.refundfence.engine.calls;
 
+import dev.refundfence.core.Money;
+import dev.refundfence.core.ProviderKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.LookupWay;
@@ -10,8 +13,10 @@ import dev.refundfence.provider.ProviderOutcome.NotFound;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.Reply;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.ledger.LedgerGateway.LedgerPayment;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -79,6 +84,17 @@ public final class ScriptedGateway implements ProviderGateway {
     public ProviderResult carryOut(SendRequest send) {
         movements.add(send.providerKey().value());
         return done(send);
+    }
+
+    /** Pays a send of which the database has no record. Returns what its webhook would report. */
+    public ReportedRefund payLostSend(RefundKey key, String payment, long minor) {
+        var amount = new Money(minor, "EUR");
+        ProviderKey providerKey = StoreFixture.CONTRACT.key().keyOf(key);
+        var fields = new SendRequest.CallerFields(payment, "", Map.of());
+        carryOut(new SendRequest(
+                key, StoreFixture.LEDGER, providerKey, "debit-" + payment, amount, null, null, Instant.EPOCH, fields));
+        return new ReportedRefund(
+                "re-" + providerKey, List.of("debit-" + payment), amount, ReportedRefund.Status.SUCCEEDED, null);
     }
 
     public static ProviderResult silence(ProviderOutcome outcome) {

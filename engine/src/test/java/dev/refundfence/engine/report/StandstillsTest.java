@@ -9,6 +9,7 @@ import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Databases;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.report.Standstills.Standstill;
 import dev.refundfence.provider.ProviderOutcome;
@@ -81,6 +82,9 @@ class StandstillsTest {
 
         store.rows.pauseSends("maintenance");
         assertThat(causes()).containsExactly(StandstillCause.PAUSED);
+
+        store.recovery().start(new AuditInfo("ann", "restored a backup"));
+        assertThat(causes()).containsExactly(StandstillCause.RECOVERY_MODE);
 
         obstacle = StandstillCause.TEMPORAL_UNREACHABLE;
         assertThat(causes()).containsExactly(StandstillCause.TEMPORAL_UNREACHABLE);

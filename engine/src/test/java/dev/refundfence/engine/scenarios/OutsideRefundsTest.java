@@ -8,7 +8,6 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
-import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
@@ -25,10 +24,8 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -272,26 +269,6 @@ class OutsideRefundsTest {
         books.turn(first);
         assertThat(store.rows.paymentOf(first).getRefundedMinor()).isEqualTo(5_000);
         assertThat(books.balance().refundableMinor()).isEqualTo(5_000);
-    }
-
-    @Test
-    void a_refund_that_was_paid_before_the_database_lost_it_is_a_case_if_its_repetition_is_refused() {
-        ValidRefundRequest request = StoreFixture.request(provider.name, 6_000);
-        books.register();
-        store.acceptances.accept(request);
-        long lost = store.rows.jobId(request.key());
-        Refund paid = provider.make(store.rows.job(lost).getProviderKey(), 6_000);
-        store.cancels.cancel(request.key());
-        store.asOwner("DELETE FROM refund_jobs WHERE id = " + lost);
-        books.tell(provider.event(paid, Form.FULL));
-        books.lookUp();
-        assertThat(store.acceptances.accept(request)).isInstanceOf(AcceptAnswer.Refused.class);
-
-        new OrphanMatcher(store.transactions).matchNext(100);
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("succeeded_after_failed");
-        assertThat(books.balance().refundableMinor()).isEqualTo(4_000);
     }
 
     @Test

@@ -27,6 +27,7 @@ import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,9 @@ class RefundPolicyTest {
 
     @Test
     void every_kind_of_decision_and_every_reason_of_a_review_has_its_row() {
-        assertThat(Stream.of(ReviewReason.values()).map(reason -> "review " + reason.word()))
+        // DataLossReview starts that review without the policy.
+        assertThat(EnumSet.complementOf(EnumSet.of(ReviewReason.DATA_LOSS)).stream()
+                        .map(reason -> "review " + reason.word()))
                 .isSubsetOf(
                         Stream.of(PolicyRow.values()).map(row -> row.decision).toList());
     }

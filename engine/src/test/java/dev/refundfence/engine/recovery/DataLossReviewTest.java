@@ -1,0 +1,243 @@
+package dev.refundfence.engine.recovery;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
+import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
+import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
+import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.LowBalances;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.engine.review.Approver;
+import dev.refundfence.engine.review.Resolutions.DecisionMode;
+import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** After "data may be lost", no refund from before the loss is sent until operators decide so. */
+@Tag("service")
+class DataLossReviewTest {
+    @AutoClose
+    private final RecoveryFixture fixture = new RecoveryFixture();
+
+    private final StoreFixture store = fixture.store;
+    private final ReviewFixture desk = fixture.desk;
+    private final String payment = store.payment();
+    private final long job = store.accepted(payment);
+
+    @Test
+    void ready_refunds_move_to_review_and_are_sent_in_bulk() {
+        List<Long> jobs = List.of(job, store.accepted());
+        store.closedAsSucceeded();
+        fixture.recovery.start(ANN);
+
+        assertThat(fixture.recovery.endWithDataLoss(ANN)).isEqualTo(2);
+        assertThat(desk.reasons()).containsExactly("data_loss", "data_loss");
+
+        store.rows.resumeSends();
+        for (long each : jobs) {
+            ResolutionAnswer proposed = store.resolutions.propose(desk.proposal(each, SEND_AGAIN), DecisionMode.BULK);
+            long proposal = ((ResolutionAnswer.AwaitingApproval) proposed).id();
+            assertUnsentInReview(each);
+
+            store.resolutions.approve(proposal, store.standing(each).effect(), "bob", DecisionMode.BULK);
+            assertPaidOnce(each);
+        }
+    }
+
+    @Test
+    void refund_held_for_approval_still_needs_its_approval() {
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        store.acceptances.accept(request, "ann");
+        long held = store.rows.jobId(request.key());
+        store.recoverFromDataLoss();
+        assertUnsentInReview(held);
+
+        desk.apply(desk.proposal(held, SEND_AGAIN));
+        fixture.work(held);
+        assertThat(fixture.payouts(held)).isZero();
+
+        var approver = new Approver(store.transactions);
+        assertThat(approver.approve(approver.look(request.key()), "bob")).isEqualTo("applied");
+        assertPaidOnce(held);
+    }
+
+    @Test
+    void won_dispute_does_not_release_a_held_refund() {
+        desk.dispute(payment, Dispute.Status.OPEN);
+        store.recoverFromDataLoss();
+
+        desk.dispute(payment, Dispute.Status.WON);
+
+        assertUnsentInReview(job);
+    }
+
+    @Test
+    void running_refund_is_reviewed_in_place_of_its_send() {
+        store.claimed(job);
+        store.recoverFromDataLoss();
+        assertThat(fixture.state(job)).isEqualTo(RefundState.RUNNING);
+
+        store.rows.leaseIsOver(job);
+
+        assertUnsentInReview(job);
+    }
+
+    @Test
+    void top_up_does_not_send_a_refund_from_before_the_loss() {
+        Fence fence = store.claimed(job);
+        store.begin(fence, NextAction.SEND);
+        store.answered(fence, NextAction.SEND, new ProviderOutcome.Declined("low", INSUFFICIENT_BALANCE, false));
+        store.write(fence, new Decision.ManualReview(INSUFFICIENT_BALANCE, Decision.Explanation.because("low")));
+        store.recoverFromDataLoss();
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(INSUFFICIENT_BALANCE);
+
+        fixture.controls.reportTopUp(LEDGER, ANN);
+        assertThat(new LowBalances(store.transactions).releaseToppedUp(10)).containsExactly(job);
+
+        assertUnsentInReview(job);
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+    }
+
+    @Test
+    void look_up_again_does_not_send() {
+        store.recoverFromDataLoss();
+
+        desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
+
+        assertUnsentInReview(job);
+        assertThat(fixture.provider.requests()).isNotEmpty();
+    }
+
+    @Test
+    void look_up_again_finds_a_lost_send() {
+        fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
+        store.recoverFromDataLoss();
+
+        desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
+
+        assertPaidOnce(job);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refund_with_an_unread_webhook_is_looked_up_without_a_review(boolean isProof) {
+        ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
+        Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, isProof);
+
+        store.recoverFromDataLoss();
+
+        assertPaidOnce(job);
+    }
+
+    @Test
+    void pending_refund_needs_no_review() {
+        store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Pending("pr-1", "processing"));
+
+        store.recoverFromDataLoss();
+
+        assertThat(fixture.state(job)).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void cancelled_refund_that_proves_paid_opens_a_case() {
+        ReportedRefund paid = fixture.provider.payLostSend(store.rows.key(job), payment, 1_500);
+        store.recoverFromDataLoss();
+
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(desk.reasons()).isEmpty();
+
+        Reports.deliver(store, store.rows.job(job).getProviderKey(), paid, true);
+        assertThat(store.rows.openCases(payment)).containsExactly("succeeded_after_failed");
+    }
+
+    @Test
+    void decision_from_before_a_second_loss_does_not_count() {
+        store.recoverFromDataLoss();
+        desk.apply(desk.proposal(job, SEND_AGAIN));
+
+        store.recoverFromDataLoss();
+
+        assertUnsentInReview(job);
+    }
+
+    @Test
+    void both_owed_sends_a_refund_that_was_in_review_as_a_duplicate() {
+        desk.outside(payment, 1_500, true);
+        fixture.work(job);
+        store.recoverFromDataLoss();
+
+        desk.apply(desk.proposal(job, Resolution.BOTH_OWED));
+
+        assertPaidOnce(job);
+    }
+
+    @Test
+    void both_owed_does_not_answer_the_data_loss_review() {
+        store.recoverFromDataLoss();
+        desk.outside(payment, 1_500, true);
+
+        desk.apply(desk.proposal(job, Resolution.BOTH_OWED));
+        desk.apply(desk.proposal(job, LOOK_UP_AGAIN));
+
+        assertUnsentInReview(job);
+    }
+
+    @Test
+    void send_again_does_not_overrule_an_unrelated_stop() {
+        // Overruled stops are only looked for once a worker has sent the refund to review.
+        store.toReview(store.claimed(job));
+        desk.apply(desk.proposal(job, SEND_AGAIN));
+        assertThat(sendWithUnexplainedRefunds()).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
+        store.recoverFromDataLoss();
+
+        desk.apply(desk.proposal(job, SEND_AGAIN));
+
+        assertThat(sendWithUnexplainedRefunds()).satisfies(AnswerWord.stoppedBy(StopReason.REFUNDS_UNEXPLAINED));
+    }
+
+    private BeginAnswer sendWithUnexplainedRefunds() {
+        var read = new PaymentRead.Described(
+                new Money(10_000, "EUR"), null, false, PaymentRead.RefundCoverage.UNEXPLAINED);
+        Fence fence = store.claimed(job);
+        BeginAnswer answer = store.calls.begin(
+                fence, NextAction.SEND, read, store.rows.paymentOf(job).getReadVersion(), send -> "request");
+        store.writes.write(fence);
+        return answer;
+    }
+
+    private void assertUnsentInReview(long refund) {
+        fixture.work(refund);
+        assertThat(fixture.payouts(refund)).isZero();
+        assertThat(store.rows.job(refund).getReviewReason()).isEqualTo(ReviewReason.DATA_LOSS);
+    }
+
+    private void assertPaidOnce(long refund) {
+        fixture.work(refund);
+        assertThat(fixture.payouts(refund)).isOne();
+        assertThat(fixture.state(refund)).isEqualTo(RefundState.SUCCEEDED);
+    }
+}
