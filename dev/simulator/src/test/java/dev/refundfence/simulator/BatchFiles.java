@@ -41,8 +41,6 @@ final class BatchFiles {
         /** Null until the started batch has accepted or refused the line. */
         Request request;
 
-        /** Whether that had happened when the replica stopped. */
-        boolean isDecidedOnReplica;
 
         FileLine(String key, int debt, Long cents) {
             this.key = key;
@@ -77,13 +75,7 @@ final class BatchFiles {
         boolean isApproved;
         boolean isCancelled;
         boolean isCheckedAgain;
-        boolean isStartedOnReplica;
-        boolean isCancelledOnReplica;
-
-        /** Whether a failover has lost that command, and nobody has given it again. */
-        boolean startIsLost;
-
-        boolean cancelIsLost;
+        
 
         /** The file whose unpaid lines this one checks again; null for an upload. */
         File source;
@@ -99,7 +91,6 @@ final class BatchFiles {
     private final Violations violations;
     private final Knowledge knowledge;
     private final List<File> files = new ArrayList<>();
-    private boolean replicaIsBehind;
 
     BatchFiles(
             Truth truth,
@@ -221,9 +212,9 @@ final class BatchFiles {
         return true;
     }
 
-    /** A check that needs a silent provider is finished later, but not while commits are being lost. */
+    /** A check that needs a silent provider is finished later. */
     private void check() {
-        for (File file : files(any -> !any.isChecked && !any.isCancelled && !replicaIsBehind)) {
+        for (File file : files(any -> !any.isChecked && !any.isCancelled)) {
             desk.check();
             provider.endCall();
             file.isChecked = desk.find(file.id).digest() != null;
@@ -245,17 +236,15 @@ final class BatchFiles {
     /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
     boolean start(Move move) {
         File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
-        return file != null && start(file);
-    }
-
-    private boolean start(File file) {
+        if (file == null) {
+return false;
+}
         shop.listen();
         Batch batch = desk.find(file.id);
         if (!desk.start(batch, file.lines.stream().noneMatch(this::isWarnedAndPaid))) {
             return false;
         }
         file.isStarted = true;
-        file.startIsLost = false;
         file.isApproved = batch.needsApproval();
         return truth.say("File " + (files.indexOf(file) + 1) + " is started.");
     }
@@ -267,16 +256,11 @@ final class BatchFiles {
 
     boolean cancel(Move move) {
         File file = move.pick(files(any -> !any.isCancelled));
-        return file != null && cancel(file);
-    }
-
-    private boolean cancel(File file) {
-        if (!desk.cancel(file.id)) {
+        if (file == null || !desk.cancel(file.id)) {
             return false;
         }
         file.isCancelled = true;
-        file.cancelIsLost = false;
-        file.startIsLost = false;
+        
         for (FileLine line : file.lines) {
             if (line.isAccepted()) {
                 noteCancel(line.request);
@@ -291,39 +275,8 @@ final class BatchFiles {
         request.waitsForBatchRunner = request.sends == 0;
     }
 
-    void stopReplica() {
-        replicaIsBehind = true;
-        for (File file : files) {
-            file.isStartedOnReplica = file.isStarted;
-            file.isCancelledOnReplica = file.isCancelled;
-            file.lines.forEach(line -> line.isDecidedOnReplica = line.request != null);
-        }
-    }
 
-    /** The lines that were accepted or refused since the replica stopped wait again, whatever was sent for them. */
-    void loseCommits() {
-        replicaIsBehind = false;
-        for (File file : files) {
-            file.startIsLost = file.isStarted && !file.isStartedOnReplica;
-            file.cancelIsLost = file.isCancelled && !file.isCancelledOnReplica;
-            file.isStarted = file.isStartedOnReplica;
-            for (FileLine line : file.lines) {
-                if (line.request != null && !line.isDecidedOnReplica) {
-                    line.request.isLostLine = line.request.heard != Heard.REFUSED;
-                    line.request = null;
-                }
-            }
-        }
-    }
 
-    /** As the runbook says. The workers have run meanwhile, so a lost cancel must not have let them send. */
-    private boolean repeatLostCommands() {
-        boolean any = false;
-        for (File file : files) {
-            any |= file.cancelIsLost ? cancel(file) : file.startIsLost && start(file);
-        }
-        return any;
-    }
 
     /** The runner takes one step, or as many as it can. Returns whether it has done anything. */
     boolean run(Move move) {
@@ -346,22 +299,20 @@ final class BatchFiles {
         check();
         shop.listen();
         if (!desk.step()) {
-            return repeatLostCommands();
+            return false;
         }
         truth.say("The batch runner takes a step.");
         shop.listen();
         truth.requests.forEach(request -> request.waitsForBatchRunner = false);
         List<Request> accepted = new ArrayList<>();
-        for (File file : files(any -> any.isStarted || any.isCancelled)) {
-            if (!file.cancelIsLost) {
-                desk.resume(file.id);
-            }
+        for (File file : files(any -> any.isStarted)) {
+desk.resume(file.id);
             for (LineResult result : desk.lines(file.id)) {
                 FileLine line = file.lines.get(result.line() - 1);
                 if (line.request == null && result.verdict().isPayable() && isOf(file, line)) {
                     accept(file, line, result.amount().minor());
                     accepted.add(line.request);
-                } else if (line.request == null && file.isStarted && result.verdict() == LineVerdict.REFUSED) {
+                } else if (line.request == null && result.verdict() == LineVerdict.REFUSED) {
                     refuse(file, line, result);
                 }
             }
@@ -377,19 +328,14 @@ final class BatchFiles {
     private void accept(File file, FileLine line, long cents) {
         truth.say("  %s becomes a refund of %s.".formatted(line.key, euros(cents)));
         boolean needsApproval = shop.needsApproval(file.asker, line.payment(), cents);
-        boolean wasLost = findLost(line) != null;
+        
         Request request = newRequest(file, line, cents);
         request.needsApproval = needsApproval;
         request.approved = file.isApproved;
-        if (!wasLost || (request.heard != Heard.SUCCEEDED && request.heard != Heard.CANCELLED)) {
-            request.heard = Heard.ACCEPTED;
-        }
+        request.heard = Heard.ACCEPTED;
         request.acceptedAt = truth.lines.size();
         registrar.register(line.payment());
-        request.isAcceptedAfterCancel = file.isCancelled;
-        if (file.isCancelled) {
-            noteCancel(request);
-        } else if (line.cents == null) {
+        if (line.cents == null) {
             requireAll(file, line);
         }
     }
@@ -417,9 +363,7 @@ final class BatchFiles {
                 file, line, result.amount() == null ? 0 : result.amount().minor());
         request.wasRefused = true;
         request.heard = Heard.REFUSED;
-        if (!truth.sentFor(request).isEmpty()) {
-            violations.addLast("M14 a line that a lost send has paid is refused", line.key);
-        }
+        
         if (!line.isPayable()) {
             return;
         }
@@ -432,21 +376,10 @@ final class BatchFiles {
         }
     }
 
-    /** The request that the line's key had before a failover; null if none. */
-    private Request findLost(FileLine line) {
-        return truth.requests(request -> request.isLostLine && request.key.equals(line.key)).stream()
-                .findAny()
-                .orElse(null);
-    }
 
-    /** It replaces the refused request of an earlier file under the same key. A lost one goes on, with its sends. */
+    /** It replaces the refused request of an earlier file under the same key. */
     private Request newRequest(File file, FileLine line, long cents) {
-        line.request = findLost(line);
-        if (line.request != null) {
-            line.request.isLostLine = false;
-            line.request.cents = cents;
-            return line.request;
-        }
+        
         line.request = new Request(line.key, file.asker, line.debt, cents, file.uploadedAt);
         line.request.isLine = true;
         line.request.wasRefused = truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
@@ -471,8 +404,7 @@ final class BatchFiles {
 
     /** When all work has ended. */
     void atEnd() {
-        truth.requests(request -> request.isLostLine && !truth.sentFor(request).isEmpty())
-                .forEach(paid -> violations.add("M14 a line that a lost send has paid has no refund", paid.key));
+        
         for (File file : files(any -> any.isStarted)) {
             Batch batch = desk.find(file.id);
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
@@ -482,7 +414,7 @@ final class BatchFiles {
                 if (isLeftUnpaid(line)
                         && !file.isCheckedAgain
                         && !isInLaterFile(file, line)
-                        && !isInInbox(file, line)) {
+                        && !desk.isInInbox(file.id)) {
                     violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
                 }
             }
@@ -498,13 +430,6 @@ final class BatchFiles {
         }
     }
 
-    /** If an earlier file has made the key's refund after this file's check, as after a failover, that file's item shows the line. */
-    private boolean isInInbox(File file, FileLine line) {
-        return desk.isInInbox(file.id)
-                || files(earlier -> earlier.id < file.id && desk.isInInbox(earlier.id)).stream()
-                        .flatMap(earlier -> earlier.lines.stream())
-                        .anyMatch(other -> other.key.equals(line.key) && other.isAccepted());
-    }
 
     /** That file is judged for the line instead. */
     private boolean isInLaterFile(File file, FileLine line) {

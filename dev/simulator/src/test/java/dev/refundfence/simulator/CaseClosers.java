@@ -134,7 +134,7 @@ final class CaseClosers {
     private boolean release(Case open, Page page) {
         Verb verb = switch (open.topic()) {
             case OTHER_MONEY -> Verb.BOTH_OWED;
-            case UNREACHABLE, LOST_COMMITS -> Verb.SEND_AGAIN;
+            case UNREACHABLE, DATA_LOSS -> Verb.SEND_AGAIN;
             default -> null;
         };
         return verb != null

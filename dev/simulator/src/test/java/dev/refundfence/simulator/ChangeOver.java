@@ -37,8 +37,6 @@ final class ChangeOver {
     private final Shop shop;
     private final Violations violations;
 
-    /** A lost declaration has told the product of its refund, but has left no record that a later one could be matched with. */
-    private final List<Payout> declarationIsLost = new ArrayList<>();
 
     ChangeOver(
             Truth truth,
@@ -151,7 +149,7 @@ final class ChangeOver {
             registrar.catchUp();
         }
         List<Optional<Long>> before = refundable();
-        List<Payout> told = truth.payouts(payout -> payout.toldAt > 0 && !declarationIsLost.contains(payout));
+        List<Payout> told = truth.payouts(payout -> payout.toldAt > 0);
         String refusal = registrar.declare(payment, history);
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
         requireNotRaised(payment, before, refusal);
@@ -324,24 +322,5 @@ final class ChangeOver {
         return true;
     }
 
-    /** Forgets the declarations after that line of the story, and returns their payments. */
-    List<Integer> loseDeclarationsAfter(int line) {
-        List<Payout> lost = truth.payouts(payout -> payout.declaredAt > line || payout.keyedAt > line);
-        lost.stream().filter(payout -> payout.declaredAt > line).forEach(declarationIsLost::add);
-        for (Payout payout : lost) {
-            if (payout.keyedAt > line) {
-                truth.requests.removeIf(request -> request.isHistory && request == payout.request);
-                payout.request = null;
-                payout.keyedAt = 0;
-            }
-            payout.declaredAt = payout.declaredAt > line ? 0 : payout.declaredAt;
-            // The shop has said all that it knows, so the product must not pay this debt again.
-            payout.isHistory = false;
-        }
-        return lost.stream().map(Payout::payment).distinct().toList();
-    }
 
-    void declareAgain(int payment) {
-        declare(payment, "whole");
-    }
 }

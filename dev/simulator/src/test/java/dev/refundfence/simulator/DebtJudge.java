@@ -150,13 +150,7 @@ final class DebtJudge {
                 && !leftWhileOwed(payout, other, ofDebt)) {
             return Excuse.OTHER_AMOUNT;
         }
-        // Only the lost record of a failure connected the two.
-        boolean needsRecord = payout.isRefund()
-                && other.isRefund()
-                && (payout.way == other.way
-                        || payout.cents != other.cents
-                        || (payout.way == Way.SENT && payout.request.acceptedAt == 0));
-        return truth.failedOverAt != null && needsRecord ? Excuse.LOST_COMMITS : null;
+        return null;
     }
 
     /** Whether the dashboard refund followed the debt's first request, and was reported while ours was open or followed an unpaid one. */

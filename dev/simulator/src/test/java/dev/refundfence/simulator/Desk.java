@@ -60,7 +60,7 @@ final class Desk {
         UNREACHABLE,
         /** Other money may have paid the refund's debt, so it is not sent. */
         OTHER_MONEY,
-        LOST_COMMITS,
+DATA_LOSS,
         /** A report that nothing has confirmed. */
         UNPROVEN,
         /** A report has put the books in doubt, and the payment cannot be read. */
@@ -80,7 +80,7 @@ final class Desk {
                         "pending_too_long" -> MAY_BE_SENT;
                 case "provider_unreachable" -> UNREACHABLE;
                 case "refunded_outside" -> OTHER_MONEY;
-                case "lost_commits" -> LOST_COMMITS;
+                case "data_loss" -> DATA_LOSS;
                 case "hint_unproven" -> UNPROVEN;
                 case "payment_unread" -> UNREAD;
                 case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
@@ -148,8 +148,7 @@ final class Desk {
         DISMISS,
         ACCEPT,
         RECORD_TRANSFER,
-        CLOSE_DISPUTE,
-        ACCEPT_GAP
+        CLOSE_DISPUTE
     }
 
     /** A decision. {@code id} is that of a payout. {@code number} is an amount in cents, or the id of an outflow or a case. */
@@ -173,7 +172,7 @@ final class Desk {
                 case ACCEPT -> "accept the difference";
                 case RECORD_TRANSFER -> "record a transfer";
                 case CLOSE_DISPUTE -> "close the dispute " + id;
-                case ACCEPT_GAP -> "nothing is missing since the failover";
+                
             };
         }
     }
@@ -204,7 +203,7 @@ final class Desk {
     private final Product product;
     private final Transactions transactions;
     private final Resolutions resolutions;
-    private final WebhookGaps gaps;
+    
     private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
     private List<Case> inbox;
@@ -214,7 +213,7 @@ final class Desk {
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
-        gaps = new WebhookGaps(transactions, STAFF);
+        
         resolutions =
                 new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
     }
@@ -275,7 +274,7 @@ final class Desk {
                 request,
                 standing.version(),
                 Stream.of(Verb.values())
-                        .filter(verb -> resolution(verb) != null && choices.contains(resolution(verb)))
+                        .filter(verb -> choices.contains(resolution(verb)))
                         .collect(Collectors.toSet()),
                 standing.outflows().stream().map(Desk::listed).toList(),
                 standing.suspects().stream().map(Desk::listed).toList(),
@@ -309,7 +308,7 @@ final class Desk {
                 : new Subject.OfRefund(Product.key(request));
     }
 
-    /** Null if it is about no refund or payment. */
+    
     private static Resolution resolution(Verb verb) {
         return switch (verb) {
             case BOOK -> Resolution.CONFIRM_SUCCEEDED;
@@ -324,7 +323,7 @@ final class Desk {
             case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
             case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
             case CLOSE_DISPUTE -> Resolution.CLOSE_DISPUTE;
-            case ACCEPT_GAP -> null;
+            
         };
     }
 
@@ -390,19 +389,7 @@ final class Desk {
         return !(answer instanceof ResolutionAnswer.Refused);
     }
 
-    /** Whether operators have yet to cover what the product may have missed in a failover. */
-    boolean hasGap() {
-        return !gaps.listOpen().isEmpty();
-    }
 
-    /** Two operators say that nothing is missing any more. */
-    void acceptGap() {
-        product.tick();
-        var grounds = new Proposal.Justification("the dashboard", "the webhooks were repeated");
-        gaps.propose(PROVIDER, gaps.listOpen().getFirst().version(), grounds, FIRST);
-        WebhookGaps.WaitingProposal proposed = gaps.listOpen().getFirst().proposal();
-        resolutions.approve(proposed.id(), proposed.effect(), SECOND, Resolutions.DecisionMode.SINGLE);
-    }
 
     void setPause(boolean paused, String reason) {
         product.tick();

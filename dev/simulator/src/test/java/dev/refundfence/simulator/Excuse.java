@@ -26,7 +26,7 @@ enum Excuse {
 
     // The product's records differ from the truth, or it waits, refuses or asks.
     FALSE_INPUT("a caller, an operator or a file has said something untrue that nothing refutes"),
-    LOST_COMMITS("a failover may have lost what the product knew"),
+    DATA_LOSS("a restore has lost what the product knew, so its interim balances and waits are not judged"),
     UNCERTAIN_FAILURE("a failure cannot be checked, or the provider has taken it back"),
     REPORT_UNCHECKED("a report about the payment awaits its look-up or its operators"),
     WORKER_HAS_LEASE("a stalled or dead worker holds what the provider has answered"),

@@ -103,16 +103,16 @@ final class InboxJudge {
 
     /** For example, a dispute can explain {@code paid_twice}, but not {@code pending_too_long}. */
     private boolean canExplain(Doubt doubt, Case open) {
-        boolean misleads = doubt == Doubt.FALSE_INPUT || doubt == Doubt.FALSE_LINE || doubt == Doubt.LOST_COMMITS;
+        boolean misleads = doubt == Doubt.FALSE_INPUT || doubt == Doubt.FALSE_LINE;
         return switch (open.reason()) {
-            case "lost_commits" -> doubt == Doubt.LOST_COMMITS;
+            case "data_loss" -> doubt == Doubt.DATA_LOSS;
             case "provider_unreachable" -> doubt == Doubt.SILENT_PROVIDER;
             case "insufficient_balance" -> doubt == Doubt.ODD_ANSWER && !story.hasSellers();
             case "seller_balance_low" -> doubt == Doubt.ODD_ANSWER && story.hasSellers();
             case "seller_disconnected" ->
                 doubt == Doubt.SILENT_PROVIDER && truth.everDisconnectedSellers.contains(open.payment());
             case "transfer_unapproved" -> doubt == Doubt.OTHER_MONEY;
-            case "captured_less" -> doubt == Doubt.FALSE_INPUT || doubt == Doubt.LOST_COMMITS;
+            case "captured_less" -> doubt == Doubt.FALSE_INPUT;
             case "amount_mismatch", "refused_for_now", "refusal_unclear" -> doubt == Doubt.ODD_ANSWER || misleads;
             case "payment_disputed" -> doubt == Doubt.DISPUTE || doubt == Doubt.ODD_ANSWER || misleads;
             case "pending_too_long" ->
@@ -195,10 +195,9 @@ final class InboxJudge {
     }
 
     private void requireTrueReason(Request request, Case review) {
-        boolean failedOver = truth.failedOverAt != null;
+        
         if (review.topic() == Topic.MAY_BE_SENT
                 && request.sends == 0
-                && !violations.excuseIf(failedOver, Excuse.LOST_COMMITS)
                 && !violations.excuseIf(
                         truth.hasDoubt(request.payment(), Doubt.FALSE_INPUT, Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
             violations.add("P5 a refund that was never sent is listed as " + review.reason(), request.key);
@@ -208,7 +207,7 @@ final class InboxJudge {
         if (review.topic() == Topic.UNREACHABLE
                 && !request.metSilence
                 && !neverAnswers
-                && !violations.excuseIf(failedOver, Excuse.LOST_COMMITS)) {
+                ) {
             violations.add("P5 a provider that answers is listed as unreachable", request.key);
         }
     }

@@ -20,8 +20,8 @@ record Knowledge(Truth truth, Story story) {
         if (truth.mistake != null || truth.hasDoubt(payment, Doubt.FALSE_INPUT)) {
             return Excuse.FALSE_INPUT;
         }
-        if (truth.failedOverAt != null) {
-            return Excuse.LOST_COMMITS;
+        if (truth.isRestored) {
+            return Excuse.DATA_LOSS;
         }
         if (truth.hasDoubt(payment, Doubt.UNCERTAIN_FAILURE) && !story.looksUpAnyRefund()) {
             return Excuse.UNCERTAIN_FAILURE;

@@ -298,8 +298,7 @@ final class MoneyJudge {
 
     void accepted(Request request, Plan plan) {
         int payment = request.payment();
-        // After a failover it is accepted only to be looked up, and its send is judged.
-        if (request.firstClick != null && truth.failedOverAt == null) {
+        if (request.firstClick != null) {
             broken("M15 a second click is accepted", request.key);
         }
         if (request.isForAll) {
@@ -315,8 +314,7 @@ final class MoneyJudge {
                 .requests(other -> other.asker == Asker.SHOP
                         && other.acceptedAt > 0
                         && !other.isHistory
-                        // Such a line is never sent, so it takes nothing of the limit (docs/explanation/failover.md).
-                        && !other.isAcceptedAfterCancel
+                        
                         && !other.inKronur
                         && !other.heard.isUnpaid()
                         && !other.askedAt.isBefore(today))
@@ -528,6 +526,6 @@ final class MoneyJudge {
     }
 
     private void broken(String symptom, String detail) {
-        violations.addLast(symptom + (truth.failedOverAt == null ? "" : ", after a failover"), detail);
+        violations.addLast(symptom, detail);
     }
 }

@@ -53,9 +53,9 @@ record Move(Kind kind, String how, int which) {
         CRASH(15, 4, "after_claim after_claim in_call before_write"),
         WAIT(60, 5, "2h 10m 2d 2d 30d 61d"),
         // The database
-        REPLICA_STOPS(4, 5, ""),
-        FAILOVER(100, 3, ""),
-        COVER_GAP(50, 2, ""),
+        BACK_UP(0, 0, ""),
+        RESTORE(0, 0, "by_the_guide late_cancels"),
+        RECOVER(0, 0, ""),
         // The operators
         PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
         RESUME(70, 3, ""),
@@ -134,6 +134,9 @@ record Move(Kind kind, String how, int which) {
                 APPROVE_REQUEST,
                 REJECT_REQUEST);
 
+        /** What may happen beside a restore: tier 1 of the failure model. */
+        static final Set<Kind> ROUTINE = EnumSet.of(ASK, ASK_FOR_ALL, ASK_AS_SEEN, CANCEL, OTHER_PAYMENT, NEXT_SEND, LOOK_UPS, COMPLETE, WEBHOOKS, DELIVER, STALL, WAKE, CRASH, WAIT, PAUSE, RESUME, APPROVE_REQUEST);
+
         /** In how many of a hundred stories it may occur. */
         final int share;
 
@@ -177,6 +180,10 @@ record Move(Kind kind, String how, int which) {
                 kind,
                 words.length > 1 ? words[1] : kind.options().getFirst(),
                 target.length > 1 ? Integer.parseInt(target[1]) : 0);
+    }
+
+    boolean isExceptionalSend() {
+        return kind == Kind.NEXT_SEND && Set.of("declined", "no_funds", "fails", "pays_less", "pays_more").contains(how);
     }
 
     /** For a move whose option is an amount in euros. */

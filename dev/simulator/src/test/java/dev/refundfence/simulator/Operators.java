@@ -254,7 +254,7 @@ final class Operators {
         Request request = open.page().request();
         boolean unpaid =
                 truth.sentFor(request).isEmpty() && transfersFor(request).isEmpty();
-        // After a failover they ask the caller which refunds it still wants, as the runbook says.
+        
         boolean unwanted = request.heard == Heard.CANCELLED
                 || (request.heard != Heard.ACCEPTED && open.page().offers().contains(Verb.SEND_AGAIN));
         return switch (command.verb()) {
@@ -266,7 +266,7 @@ final class Operators {
             case NOTHING_MOVED, ALREADY_PAID -> unpaid;
             case SEND_AGAIN, TRANSFER -> unpaid && !unwanted && !open.foundCovered();
             case BOTH_OWED -> !unwanted && !open.foundCovered();
-            case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER, CLOSE_DISPUTE, ACCEPT_GAP -> false;
+            case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER, CLOSE_DISPUTE -> false;
         };
     }
 

@@ -28,6 +28,7 @@ final class Play implements Workers.Surroundings {
     private static final Duration A_DAY = Duration.ofHours(25);
     private static final int MOST_ROUNDS = 40;
     private static final int MOST_DECISIONS = 25;
+private static final int MOST_REPEATS = 5;
 
     private final Story story;
     private final IntFunction<Move> moves;
@@ -51,7 +52,7 @@ final class Play implements Workers.Surroundings {
     private final Pauses pauses;
     private final BankDebit debit;
     private final Sellers sellers;
-    private final Failover failover;
+    private final Restore restore;
     private final BatchFiles batches;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
@@ -83,7 +84,7 @@ final class Play implements Workers.Surroundings {
         operators = new Operators(truth, desk, shop, money, progress, workers);
         closers = new CaseClosers(truth, story, desk, operators, workers);
         batches = new BatchFiles(truth, story, provider, product, registrar, shop, money, violations);
-        failover = new Failover(truth, story, provider, workers, shop, desk, registrar, changeOver, batches);
+        restore = new Restore(truth, provider, workers, shop, registrar, desk, operators, uploads, violations);
     }
 
     Result play() {
@@ -115,7 +116,7 @@ final class Play implements Workers.Surroundings {
             // Added first, because the moves of a worker's stall are played inside this one.
             played.add(move);
             Instant before = truth.now;
-            if (!failover.allows(move) || !debit.allows(move) || !make(move)) {
+            if (!restore.allows(move) || !debit.allows(move) || !make(move)) {
                 played.removeLast();
             } else if (goOn.getAsBoolean() && (!truth.now.equals(before) || !provider.prompt.isEmpty())) {
                 workers.startAfresh();
@@ -153,9 +154,9 @@ final class Play implements Workers.Surroundings {
             case CRASH -> workers.planCrash(move);
             case WAKE -> workers.wake(move);
             case WAIT -> waitFor(move.how());
-            case REPLICA_STOPS -> failover.stopReplica();
-            case FAILOVER -> failover.failOver();
-            case COVER_GAP -> failover.coverGap();
+            case BACK_UP -> restore.backUp();
+case RESTORE -> restore.restore(move);
+case RECOVER -> restore.recover();
             case PAUSE -> pauses.pause(move);
             case RESUME -> pauses.resume();
             case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
@@ -241,7 +242,10 @@ final class Play implements Workers.Surroundings {
 
     private void end() {
         workers.calmDown();
-        failover.failOver();
+        while (restore.recover()) {
+workers.startAfresh();
+workers.work();
+}
         shop.listen();
         debts.requireInInbox(workers.plan(), desk::inbox);
         truth.say("The faults stop.");
@@ -253,7 +257,6 @@ final class Play implements Workers.Surroundings {
         shop.clearMarks();
         pauses.resume();
         rest();
-        failover.coverGap();
         settle();
         if (truth.booksAreMisled) {
             debts.atRest(workers.plan(), desk::inbox);
@@ -261,6 +264,10 @@ final class Play implements Workers.Surroundings {
             return;
         }
         closeDisputes();
+        for (int day = 0; day < MOST_REPEATS && restore.repeatLostRequests(); day++) {
+            settle();
+            closeCases();
+        }
         if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
             shop.repeatRefused();
             settle();
@@ -283,6 +290,7 @@ final class Play implements Workers.Surroundings {
         debts.atEnd(workers.plan(), product::announcedOutsideMoney);
         progress.atEnd();
         batches.atEnd();
+restore.atEnd();
     }
 
     private void uploadLastFile() {
@@ -305,7 +313,7 @@ final class Play implements Workers.Surroundings {
             if (round == MOST_ROUNDS) {
                 progress.neverRests();
             }
-            if (batches.run() || operators.answerAllRequests()) {
+            if (batches.run() || restore.approveHeldRefunds() || operators.answerAllRequests()) {
                 workers.startAfresh();
                 workers.work();
             } else if (!workers.nextRoundIsDone()) {

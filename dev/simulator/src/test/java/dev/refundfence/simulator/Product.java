@@ -7,7 +7,6 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
@@ -21,7 +20,8 @@ import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -101,8 +101,7 @@ class Product {
     private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
-    private static final FailoverMonitor.Settings WATCH =
-            new FailoverMonitor.Settings(Duration.ofSeconds(20), Duration.ofDays(30), Duration.ZERO, false);
+    
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
 
@@ -264,10 +263,7 @@ class Product {
     private final FencedWrites writes;
     private final OutflowCalls outside;
     private final PaymentReader reader;
-    private final Holds holds;
-
-    /** Another instance's, so that the workers need no lease by the real clock. */
-    private final FailoverMonitor watch;
+    private final Recovery recovery;
 
     private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
     private Map<Long, RefundStatus> seenAtBackUp;
@@ -311,8 +307,7 @@ class Product {
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
         writes = new FencedWrites(transactions, "worker", any -> contract);
         outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
-        holds = new Holds(transactions);
-        watch = new FailoverMonitor(new Transactions(database), new InMemoryBindingStore(), WATCH);
+        recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
     }
 
     // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
@@ -484,13 +479,6 @@ class Product {
         return ids;
     }
 
-    /** Whether the refund is shown as paid or as open; null if it is neither. */
-    Heard read(Request request) {
-        String query = "SELECT state FROM refund_jobs WHERE operation_key = '" + request.key + "'";
-        RefundState state =
-                RefundState.of(stage.observe(query, row -> row.getString(1)).getFirst());
-        return state == RefundState.SUCCEEDED ? Heard.SUCCEEDED : state.isClosed() ? null : Heard.ACCEPTED;
-    }
 
     /** The batch of the refund with this key; null if there is no such refund, and zero for a single one. */
     Long batchOf(String key) {
@@ -631,9 +619,7 @@ class Product {
     /** The background work that is done from time to time. */
     void sweep() {
         tick();
-        if (plan().refunds().stream().anyMatch(open -> open.dueAt() == null)) {
-            holds.reevaluateAfterFailover(100);
-        }
+        
 
         new OrphanMatcher(transactions).matchNext(100);
     }
@@ -647,25 +633,27 @@ class Product {
         new LowBalances(transactions).releaseToppedUp(100);
     }
 
-    /** From now on the replica gets no commit. */
-    void stopReplica() {
+    void backUp() {
         tick();
-        watch.check();
         stage.backUp();
         seenAtBackUp = new HashMap<>(seenByWorkflows);
     }
 
-    /** Promotes the replica, and adopts it as the runbook says. */
-    void failOver() {
+    /** Restores the backup, and runs the periodic check that must notice the loss. */
+    void restore() {
         tick();
+        recovery.detector().checkDatabase();
         stage.restore();
-        stage.asOwner("UPDATE database_identity SET server = 'the old primary', server_group = NULL");
         seenByWorkflows = seenAtBackUp;
-        watch.check();
-        if (watch.adopt(new ProviderControl.AuditInfo(Desk.SECOND, "failover"), true)
-                != FailoverMonitor.State.UNADOPTED) {
-            throw new IllegalStateException("the product has not noticed the failover");
+        recovery.detector().checkDatabase();
+        if (!recovery.status().isOn()) {
+            throw new IllegalStateException("the product has not noticed the restore");
         }
+    }
+
+    void endRecoveryWithDataLoss() {
+        tick();
+        recovery.endWithDataLoss(new ProviderControl.AuditInfo(Desk.SECOND, "restored from a backup"));
     }
 
     /** How the stored sums and cases differ from those of a recount. */

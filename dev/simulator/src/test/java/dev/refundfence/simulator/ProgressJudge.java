@@ -203,14 +203,7 @@ final class ProgressJudge {
 
     private boolean hasCauseToWait(Request request) {
         int payment = request.payment();
-        boolean mayBeOldRefund = !truth.payoutsOf(
-                        payment,
-                        payout -> payout.declaredAt > 0 && payout.keyedAt == 0 && payout.cents == request.cents)
-                .isEmpty();
-        boolean mayBeReplacement =
-                truth.requestsOf(payment).stream().anyMatch(other -> other != request && other.isOnReplica);
-        boolean waitsForGap = truth.hasGap && (story.gapHoldsAllSends() || mayBeOldRefund || mayBeReplacement);
-        if (truth.isSilentAbout(payment) || truth.workerIsStalled || waitsForGap) {
+        if (truth.isSilentAbout(payment) || truth.workerIsStalled || (truth.isRestored && truth.paused)) {
             return true;
         }
         if (request.sends > 0) {
@@ -296,7 +289,7 @@ final class ProgressJudge {
             // No event says that a seller is back.
             case "seller_disconnected" ->
                 !truth.everDisconnectedSellers.contains(request.payment()) || !isDueWithin(open.dueAt(), LONGEST_POLL);
-            case "held_webhook_gap" -> !truth.hasGap;
+            
             default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
         };
     }
@@ -344,7 +337,7 @@ final class ProgressJudge {
     /** The product has refused a decision until somebody asks for a look-up. */
     void lookUpIsDemanded(Request request) {
         if (!violations.excuseIf(request.metSilence, Excuse.SILENT_PROVIDER)
-                && !violations.excuseIf(truth.failedOverAt != null, Excuse.LOST_COMMITS)) {
+                ) {
             violations.add("P2 people must ask for a look-up that the product could make", request.key);
         }
     }

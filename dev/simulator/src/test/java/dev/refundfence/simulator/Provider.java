@@ -79,6 +79,9 @@ final class Provider {
     final List<Webhook> late = new ArrayList<>();
     final List<Webhook> prompt = new ArrayList<>();
 
+/** The webhooks that a replay sends again, whether or not they have arrived. */
+final List<Webhook> replayable = new ArrayList<>();
+
     /** The request whose send the adapter is making. Most brands' requests do not name it. */
     volatile Request sending;
     /** The seller for which the present request acts; null if it names none. */
@@ -597,7 +600,8 @@ final class Provider {
                 total ? Form.TOTAL : thin ? Form.THIN : Form.WHOLE,
                 refunded(payout.payment()) + released(payout.payment()),
                 truth.now);
-        if (webhookMode.equals("late") || (webhookMode.equals("lost") && isIrreplaceable(payout))) {
+        replayable.add(webhook);
+if (webhookMode.equals("late") || (webhookMode.equals("lost") && isIrreplaceable(payout))) {
             late.add(webhook);
         } else if (webhookMode.equals("lost") || isDisconnected(payout.payment())) {
             truth.say("  Its webhook is lost.");

@@ -58,10 +58,9 @@ final class Registrar {
         return !registered.isEmpty();
     }
 
-    void registerAgain() {
-        registered.clear();
-        truth.paymentsInUse().forEach(this::register);
-    }
+    void forgetRegistrations() {
+registered.clear();
+}
 
     private Registration asBelieved(int payment) {
         int atProvider = truth.mistake == Mistake.ID ? payment + 1 : payment;

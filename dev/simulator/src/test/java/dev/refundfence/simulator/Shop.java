@@ -14,8 +14,6 @@ import java.util.List;
 /** The callers. The shop has one live request for each debt, and knows only what the product tells it. */
 final class Shop {
 
-    /** For this long after a failover, no look-up can have ended a refund's doubt. */
-    private static final Duration SURELY_IN_DOUBT = Duration.ofHours(1);
 
     private final Truth truth;
     private final Product product;
@@ -110,7 +108,7 @@ final class Shop {
                 && !truth.hasPayout(request.payment(), payout -> !payout.isLive())
                 && truth.requestsOf(request.payment()).stream()
                         .noneMatch(other -> other.firstClick == request
-                                || other.isLostLine
+                                
                                 || (other.acceptedAt > 0 && other.heard.isUnpaid()))));
         if (first == null) {
             return false;
@@ -194,35 +192,7 @@ final class Shop {
         }
     }
 
-    /**
-     * After a failover, repeats the {@code lost} requests. It leaves out those that it has heard to be
-     * unpaid, because it may have asked for their debts again.
-     */
-    void repeatAfterFailover(List<Request> lost) {
-        for (Request request : lost) {
-            if (!request.heard.isUnpaid()) {
-                truth.say("The shop repeats " + request.key + ".");
-                submit(request);
-            }
-        }
-    }
 
-    /**
-     * As the restore guide says, reads again each refund that was reported as unpaid by commits that are now lost. If it is open or paid,
-     * the shop cancels what it has asked for in its place.
-     */
-    void readLostFailuresAgain() {
-        listen();
-        for (Request request : truth.requests(any -> any.unpaidEndIsLost && any.heard != Heard.CANCELLED)) {
-            Heard shown = product.read(request);
-            if (shown != null) {
-                request.heard = shown;
-                truth.say("The shop reads " + request.key + " again, which " + shown.words + ".");
-                truth.requests(other -> other != request && other.debt == request.debt && isCancellable(other))
-                        .forEach(this::cancel);
-            }
-        }
-    }
 
     boolean submit(Request request) {
         int payment = request.payment();
@@ -240,9 +210,10 @@ final class Shop {
             truth.say("  That is " + euros(request.cents) + ".");
         }
         request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
-        boolean wasPaid = request.heard == Heard.SUCCEEDED;
+        
         if (answer == Acceptance.ACCEPTED) {
-            request.heard = wasPaid ? request.heard : Heard.ACCEPTED;
+            request.heard = Heard.ACCEPTED;
+truth.calls.add(new Truth.Call(request, false));
             request.acceptedAt = truth.lines.size();
             judge.accepted(request, product.plan());
             return true;
@@ -250,11 +221,11 @@ final class Shop {
         if (answer == Acceptance.BALANCE_CHANGED) {
             truth.say("  It is refused, because the balance has changed.");
             judge.refusedForItsBalance(request, balance);
-            request.heard = wasPaid ? request.heard : Heard.REFUSED;
-            request.didNotFit = true;
+            request.heard = Heard.REFUSED;
+request.didNotFit = true;
             return true;
         }
-        request.heard = wasPaid ? request.heard : Heard.REFUSED;
+        request.heard = Heard.REFUSED;
         request.wasRefused = true;
         request.isOverDailyLimit = answer == Acceptance.OVER_DAILY_LIMIT;
         request.didNotFit |= truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval())
@@ -280,8 +251,9 @@ final class Shop {
         return asker == Asker.OPERATOR || cents + unapproved(payment) > Truth.THRESHOLD;
     }
 
-    private long unapproved(int payment) {
-        return truth.failedOverAt == null ? truth.asked(payment, Shop::isUnapproved) : 0;
+    /** After a restore, the product may not know of all earlier refunds yet. */
+private long unapproved(int payment) {
+        return truth.isRestored ? 0 : truth.asked(payment, Shop::isUnapproved);
     }
 
     private static boolean isUnapproved(Request request) {
@@ -297,21 +269,17 @@ final class Shop {
         return request.asker == Asker.SHOP
                 && request.heard == Heard.ACCEPTED
                 && !request.cancelIsRemembered
-                && !request.isLostLine;
+                && !request.isLost;
     }
 
     private boolean cancel(Request request) {
         Cancellation answer = product.cancel(request);
         if (answer == Cancellation.CANCELLED) {
             request.heard = Heard.CANCELLED;
+truth.calls.add(new Truth.Call(request, true));
             return truth.say("The shop cancels " + request.key + ".");
         }
-        if (answer == Cancellation.IN_PROGRESS
-                && truth.failedOverAt != null
-                && truth.now.isBefore(truth.failedOverAt.plus(SURELY_IN_DOUBT))) {
-            request.cancelIsRemembered = true;
-            return truth.say("The shop cancels " + request.key + ", and hears that this is in progress.");
-        }
+        
         // The move counts if it has broken an invariant, so that the story's text has it.
         return progress.isWronglyRefusedCancel(request, product.plan());
     }
@@ -324,7 +292,7 @@ final class Shop {
                 request.heard = event.heard();
                 request.heardCents = event.cents();
                 request.events.add(event.heard());
-                request.unpaidEndIsLost &= !event.heard().isUnpaid();
+                
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
                 if (event.heard() == Heard.FAILED) {

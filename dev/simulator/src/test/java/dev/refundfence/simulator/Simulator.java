@@ -20,7 +20,10 @@ final class Simulator implements AutoCloseable {
     /** The stories of this seed and all higher ones have sellers too. */
     static final long FIRST_SELLER_SEED = 2 * FIRST_BATCH_SEED;
 
-    private static final String ARCHETYPE = "archetype";
+    /** The stories of this seed and all higher ones have a database restore, and neither batches nor sellers. */
+static final long FIRST_RESTORE_SEED = 3 * FIRST_BATCH_SEED;
+
+private static final String ARCHETYPE = "archetype";
 
     /** A repeated one is likelier. */
     private static final List<String> PROVIDERS =
@@ -59,17 +62,8 @@ final class Simulator implements AutoCloseable {
      */
     Result play(long seed) {
         Random random = random(seed);
-        String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
-        String drawn =
-                PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
-        Story story = new Story(
-                seed >= FIRST_SELLER_SEED ? Story.WITH_SELLERS : System.getProperty("simulator.provider", drawn),
-                List.of());
-        Theme.Family family = seed < 0
-                ? Theme.Family.WITH_PAST
-                : seed < FIRST_BATCH_SEED
-                        ? Theme.Family.PLAIN
-                        : seed < FIRST_SELLER_SEED ? Theme.Family.WITH_BATCHES : Theme.Family.WITH_SELLERS;
+        Theme.Family family = family(seed);
+Story story = new Story(provider(family, random), List.of());
         Theme theme = Theme.any(story.provider(), family, random);
         // Most doubts are about equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;
@@ -79,6 +73,30 @@ final class Simulator implements AutoCloseable {
                 .iterator();
         return new Play(stage, wiring, story, played -> played < length && moves.hasNext() ? moves.next() : null)
                 .play();
+    }
+
+    private static Theme.Family family(long seed) {
+        if (seed >= FIRST_RESTORE_SEED) {
+            return Theme.Family.WITH_RESTORE;
+        }
+        if (seed >= FIRST_SELLER_SEED) {
+            return Theme.Family.WITH_SELLERS;
+        }
+        if (seed >= FIRST_BATCH_SEED) {
+            return Theme.Family.WITH_BATCHES;
+        }
+        return seed < 0 ? Theme.Family.WITH_PAST : Theme.Family.PLAIN;
+    }
+
+    private static String provider(Theme.Family family, Random random) {
+        if (family == Theme.Family.WITH_SELLERS) {
+            return Story.WITH_SELLERS;
+        }
+        String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
+        String drawn = family == Theme.Family.WITH_RESTORE
+                ? Brand.values()[random.nextInt(Brand.values().length)].word()
+                : PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
+        return System.getProperty("simulator.provider", drawn);
     }
 
     /** The first numbers of neighbouring seeds are alike unless the seed is spread. */

@@ -118,6 +118,20 @@ class SimulatorTest {
     }
 
     @Test
+    void random_restores_break_no_invariant() throws IOException {
+        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_do_other_restores() throws IOException {
+        long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
+        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED + from, Integer.getInteger("simulator.count", 200)))
+                .isEmpty();
+    }
+
+    @Test
     void a_short_ordinary_year_breaks_no_invariant() {
         playYears(100);
     }

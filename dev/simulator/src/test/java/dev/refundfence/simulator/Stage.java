@@ -85,6 +85,7 @@ final class Stage implements AutoCloseable {
     /** Empty tables, under the application's user, whose time is what {@code clock} says. */
     DataSource emptyDatabase(Supplier<Instant> clock) {
         forEachTable((table, columns) -> "DELETE FROM " + table);
+ asOwner("INSERT INTO recovery_state (id) VALUES (1)");
         return new HikariDataSource() {
             private Connection session;
             private Instant time;
@@ -104,7 +105,7 @@ final class Stage implements AutoCloseable {
         };
     }
 
-    /** Copies all tables, as they would be on a replica that stops now. */
+    /** Copies all tables. */
     void backUp() {
         if (!hasBackUpTables) {
             forEachTable("CREATE TEMPORARY TABLE copy_%1$s AS SELECT %2$s FROM %1$s LIMIT 0"::formatted);

@@ -82,8 +82,4 @@ record Story(String provider, List<Move> moves) {
                 .collect(Collectors.joining(","));
     }
 
-    /** Whether no read would show what a failover has lost, so that every send waits for the webhook gap. */
-    boolean gapHoldsAllSends() {
-        return !contract().canReadRefundsOfPayment();
-    }
 }

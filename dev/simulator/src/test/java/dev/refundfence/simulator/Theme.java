@@ -9,7 +9,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * What a random story is mostly about. Chance alone seldom makes the four or five moves that lead to a review or a failover, so a theme
+ * What a random story is mostly about. Chance alone seldom makes the four or five moves that lead to a review, so a theme
  * opens with such moves. It then draws from its own kinds of move and from a part of the others (swarm testing).
  */
 enum Theme {
@@ -30,8 +30,6 @@ enum Theme {
             "next_send? ask return? dashboard? upload? wait",
             "decide propose approve alone open_page overrule operator_replaces"),
     REGISTRATION(1, "partial_capture? misstate_currency? ask", "stranger_asks"),
-    LOST_COMMITS(2, "ask? replica_stops", "dashboard dispute return cancel ask failover"),
-    OPEN_IN_FAILOVER(1, "pause ask replica_stops cancel? failover cancel? resume wait", "decide"),
     OVERTAKEN(1, "webhooks:early? next_send:overtaken? next_send? ask", "ask return"),
     CAUSE_ENDS(2, "pause ask approve_request dashboard resume wait?", "return cancel"),
     FALSE_REPORT(1, "look_ups:silent? upload:invented ask wait", "look_ups overrule cancel"),
@@ -53,20 +51,15 @@ enum Theme {
     ODD_HISTORY(2, "ask_in_own_history? old_refund? old_transfer", "replay ask declare"),
     PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
     MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
-    LOST_DECLARATION(2, "old_refund declare? replica_stops old_refund? declare ask?", "replay failover"),
+    
     // Batches
     PREVIEW_WAITS(4, "batch ask? dashboard? wait? start_batch run_batch correct_batch?", "ask start_batch"),
     APPROVAL_WAITS(2, "operators_batch ask? dashboard? dispute? start_batch run_batch", "ask correct_batch"),
     MONEY_RETURNS(2, "next_send? ask:25@2 dashboard? batch return? ask? start_batch run_batch", "return correct_batch"),
     WRONG_FILE(3, "pause batch start_batch run_batch cancel_batch batch start_batch? resume?", "correct_batch"),
     LINE_IN_TROUBLE(2, "next_send stall? batch start_batch run_batch cancel_batch?", "wake wait correct_batch"),
-    BATCH_IN_FAILOVER(1, "batch start_batch? replica_stops ask? failover cancel_batch? start_batch?", "ask wait"),
-    LOST_BATCH_COMMITS(
-            4,
-            "next_send? batch start_batch? replica_stops start_batch run_batch cancel_batch? ask? failover cancel_batch?",
-            "ask wait correct_batch"),
-    ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? replica_stops? ask_for_all", "return failover"),
-    SECOND_CLICK(2, "next_send? replica_stops? ask_as_seen dashboard? failover? click_again", "cancel failover"),
+    ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? ask_for_all", "return"),
+    SECOND_CLICK(2, "next_send? ask_as_seen dashboard? click_again", "cancel"),
 
     // Sellers. Their stories take the themes of batches too.
     SELLER_LEAVES(
@@ -80,21 +73,28 @@ enum Theme {
     SELLER_HAS_NO_MONEY(
             4,
             "empty_balance next_send? ask? other_payment? batch start_batch run_batch top_up?",
-            "top_up cancel cancel_batch decide");
+            "top_up cancel cancel_batch decide"),
+
+    // A restore. In the gaps between its steps, the story draws further moves.
+    LOST_REQUEST(3, "ask? * back_up * next_send? ask * restore * recover * recover * recover * recover *", "ask"),
+    LOST_SEND(2, "pause ask * back_up next_send? resume * restore * recover * recover * recover * recover *", "wait"),
+    LOST_CANCEL(2, "pause ask * back_up * cancel ask? * restore * recover * recover * recover * recover *", "cancel"),
+    LOST_RESULT(2, "crash? stall? next_send ask back_up * wake? * restore * recover * recover * recover *", "complete");
 
     /** Each has seeds of its own, so that a new theme changes no story of the other families. */
     enum Family {
         PLAIN,
         WITH_PAST,
         WITH_BATCHES,
-        WITH_SELLERS
-    }
+        WITH_SELLERS,
+ WITH_RESTORE
+ }
 
     private static final int MOST_TRIES = 80;
 
     private final int weight;
 
-    /** Kinds of move, or whole moves. One with a question mark is made in half of the stories. */
+    /** Kinds of move, or whole moves. One with a question mark is made in half of the stories. A star is up to two random moves. */
     private final String opening;
 
     private final String focus;
@@ -110,10 +110,7 @@ enum Theme {
                 .filter(theme -> theme.isIn(family) && theme.isPossibleAt(provider))
                 .flatMap(theme -> Collections.nCopies(theme.weight, theme).stream())
                 .toList();
-        Theme drawn = themes.get(random.nextInt(themes.size()));
-        // Without this draw, every seed would give another story than in earlier versions.
-        random.nextBoolean();
-        return drawn;
+        return themes.get(random.nextInt(themes.size()));
     }
 
     private boolean isPossibleAt(String provider) {
@@ -129,6 +126,9 @@ enum Theme {
     }
 
     private Family family() {
+        if (compareTo(LOST_REQUEST) >= 0) {
+            return Family.WITH_RESTORE;
+        }
         if (compareTo(SELLER_LEAVES) >= 0) {
             return Family.WITH_SELLERS;
         }
@@ -139,6 +139,9 @@ enum Theme {
     }
 
     private boolean has(Kind kind) {
+        if (family() == Family.WITH_RESTORE) {
+            return Kind.ROUTINE.contains(kind);
+        }
         if (Kind.OF_SELLERS.contains(kind)) {
             return family() == Family.WITH_SELLERS;
         }
@@ -152,9 +155,11 @@ enum Theme {
     List<Move> opening(Random random, String amount) {
         List<Move> moves = new ArrayList<>();
         for (String word : words(opening)) {
-            if (!word.endsWith("?") || random.nextBoolean()) {
+            if (word.equals("*")) {
+                moves.addAll(tries(random, amount).subList(0, random.nextInt(3)));
+            } else if (!word.endsWith("?") || random.nextBoolean()) {
                 Move move = Move.parse(word.replace("?", ""));
-                moves.add(word.contains(":") ? move : move.kind().any(random, amount));
+                moves.add(word.contains(":") ? move : draw(move.kind(), random, amount));
             }
         }
         return moves;
@@ -172,14 +177,20 @@ enum Theme {
             int times = own.contains(kind) ? 3 * Math.max(5, kind.frequency) : occurs ? kind.frequency : 0;
             kinds.addAll(Collections.nCopies(times, kind));
         }
-        return Stream.generate(() -> kinds.get(random.nextInt(kinds.size())).any(random, amount))
+        return Stream.generate(() -> draw(kinds.get(random.nextInt(kinds.size())), random, amount))
                 .limit(MOST_TRIES)
                 .toList();
     }
 
+    /** A restore is the only exceptional event of its story, so the provider pays every refund as requested. */
+    private Move draw(Kind kind, Random random, String amount) {
+        Move move = kind.any(random, amount);
+        return family() == Family.WITH_RESTORE && move.isExceptionalSend() ? draw(kind, random, amount) : move;
+    }
+
     private int share(Kind kind) {
         return switch (this) {
-            case ANYTHING -> kind.share;
+            case ANYTHING, LOST_REQUEST, LOST_SEND, LOST_CANCEL, LOST_RESULT -> kind.share;
             case EVERYDAY -> Kind.EVERYDAY.contains(kind) ? Math.max(50, kind.share) : 0;
             default -> kind.share == 100 ? 100 : kind.share / 2;
         };

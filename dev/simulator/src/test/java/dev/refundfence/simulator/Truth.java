@@ -42,7 +42,10 @@ final class Truth {
     final List<Payout> payouts = new ArrayList<>();
     final List<Decision> decisions = new ArrayList<>();
 
-    /** The story in plain words. */
+    /** The requests and cancels that the product has accepted, in their order. */
+final List<Call> calls = new ArrayList<>();
+
+/** The story in plain words. */
     final List<String> lines = new ArrayList<>();
 
     /** The requests whose send hangs in the network, and may still move money. */
@@ -99,11 +102,7 @@ final class Truth {
 
     boolean workerIsStalled;
 
-    /** When the database lost commits; null if it has not. */
-    Instant failedOverAt;
-
-    /** Whether operators have yet to cover what the product may have missed in the failover. */
-    boolean hasGap;
+    boolean isRestored;
 
     private final List<Set<Doubt>> doubts = Stream.<Set<Doubt>>generate(() -> EnumSet.noneOf(Doubt.class))
             .limit(PAYMENTS)
@@ -122,7 +121,7 @@ final class Truth {
         FALSE_INPUT("a caller, an operator or a file has said something untrue"),
         FALSE_LINE("a settlement file has a false line that can be refuted"),
         OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
-        LOST_COMMITS("a failover has lost commits");
+        DATA_LOSS("the database was restored from a backup");
 
         final String why;
 
@@ -138,7 +137,9 @@ final class Truth {
     /** A decision by one or two people. {@code reason}: why the product listed the case; null if they chose it themselves. */
     record Decision(int payment, Desk.Verb verb, String reason) {}
 
-    enum Mistake {
+    record Call(Request request, boolean isCancel) {}
+
+enum Mistake {
         ID,
         TOO_MUCH,
         TOO_LITTLE,
@@ -203,22 +204,17 @@ final class Truth {
         /** Whether it is an old system's refund, which the product has from a declaration. */
         boolean isHistory;
 
-        /** Whether it was open or paid when the replica stopped. */
-        boolean isOnReplica;
-
-        /** Whether its caller was told that it is unpaid by commits that a failover has lost, and has not been told so again. */
-        boolean unpaidEndIsLost;
+        /** Whether a restore has lost it, and no repeat has had a final answer yet. */
+boolean isLost;
 
         /** Whether it is a line of a batch. */
         boolean isLine;
 
-        /** Whether it is a line whose acceptance a failover has lost, and that has not been accepted again. */
-        boolean isLostLine;
+        
 
         boolean isOfCancelledBatch;
 
-        /** Whether it is a line that was accepted after its batch's cancel, only to look for a send that a failover may have lost. */
-        boolean isAcceptedAfterCancel;
+        
 
         /** Whether its batch is being cancelled, so that the dispatcher skips it. */
         boolean waitsForBatchRunner;
@@ -250,7 +246,7 @@ final class Truth {
         /** Whether a decision about it waits for its second operator, or did until that was rejected. */
         boolean hasProposal;
 
-        /** Whether the caller cancelled it after a failover, when the product could only remember that. */
+        /** Whether its batch was cancelled before its first send. */
         boolean cancelIsRemembered;
 
         /** How many requests have left for the provider, and how many things went wrong with them. */

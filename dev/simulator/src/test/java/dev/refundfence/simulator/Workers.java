@@ -57,8 +57,7 @@ final class Workers implements Product.Wire {
         private static final long serialVersionUID = 1L;
     }
 
-    /** All that have reached the product. */
-    final List<Webhook> delivered = new ArrayList<>();
+    
 
     final Product product;
 
@@ -111,7 +110,6 @@ final class Workers implements Product.Wire {
         for (int steps = 0; !violations.endTheStory(); steps++) {
             deliverPrompt();
             if (!step()) {
-                noteApprovals();
                 surroundings.workersAreIdle(plan());
                 return;
             }
@@ -167,12 +165,6 @@ final class Workers implements Product.Wire {
                         && !truth.request(open.key()).waitsForBatchRunner);
     }
 
-    // After a failover the product may count other refunds towards the threshold than the shop does.
-    private void noteApprovals() {
-        if (truth.failedOverAt != null) {
-            plan().refunds().forEach(open -> truth.request(open.key()).needsApproval |= open.awaitsApproval());
-        }
-    }
 
     /** Lets that time pass, with the work that falls due in it. */
     void pass(Duration time) {
@@ -255,7 +247,7 @@ final class Workers implements Product.Wire {
             return;
         }
         network.requireWorking();
-        delivered.add(webhook);
+        
         Payout payout = webhook.about().payout();
         payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
                 && webhook.about().status() == payout.status
