@@ -41,7 +41,6 @@ final class BatchFiles {
         /** Null until the started batch has accepted or refused the line. */
         Request request;
 
-
         FileLine(String key, int debt, Long cents) {
             this.key = key;
             this.debt = debt;
@@ -75,7 +74,6 @@ final class BatchFiles {
         boolean isApproved;
         boolean isCancelled;
         boolean isCheckedAgain;
-        
 
         /** The file whose unpaid lines this one checks again; null for an upload. */
         File source;
@@ -237,8 +235,8 @@ final class BatchFiles {
     boolean start(Move move) {
         File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
         if (file == null) {
-return false;
-}
+            return false;
+        }
         shop.listen();
         Batch batch = desk.find(file.id);
         if (!desk.start(batch, file.lines.stream().noneMatch(this::isWarnedAndPaid))) {
@@ -260,7 +258,7 @@ return false;
             return false;
         }
         file.isCancelled = true;
-        
+
         for (FileLine line : file.lines) {
             if (line.isAccepted()) {
                 noteCancel(line.request);
@@ -274,9 +272,6 @@ return false;
         request.cancelIsRemembered |= request.sends == 0;
         request.waitsForBatchRunner = request.sends == 0;
     }
-
-
-
 
     /** The runner takes one step, or as many as it can. Returns whether it has done anything. */
     boolean run(Move move) {
@@ -306,7 +301,7 @@ return false;
         truth.requests.forEach(request -> request.waitsForBatchRunner = false);
         List<Request> accepted = new ArrayList<>();
         for (File file : files(any -> any.isStarted)) {
-desk.resume(file.id);
+            desk.resume(file.id);
             for (LineResult result : desk.lines(file.id)) {
                 FileLine line = file.lines.get(result.line() - 1);
                 if (line.request == null && result.verdict().isPayable() && isOf(file, line)) {
@@ -328,7 +323,7 @@ desk.resume(file.id);
     private void accept(File file, FileLine line, long cents) {
         truth.say("  %s becomes a refund of %s.".formatted(line.key, euros(cents)));
         boolean needsApproval = shop.needsApproval(file.asker, line.payment(), cents);
-        
+
         Request request = newRequest(file, line, cents);
         request.needsApproval = needsApproval;
         request.approved = file.isApproved;
@@ -363,7 +358,7 @@ desk.resume(file.id);
                 file, line, result.amount() == null ? 0 : result.amount().minor());
         request.wasRefused = true;
         request.heard = Heard.REFUSED;
-        
+
         if (!line.isPayable()) {
             return;
         }
@@ -376,10 +371,9 @@ desk.resume(file.id);
         }
     }
 
-
     /** It replaces the refused request of an earlier file under the same key. */
     private Request newRequest(File file, FileLine line, long cents) {
-        
+
         line.request = new Request(line.key, file.asker, line.debt, cents, file.uploadedAt);
         line.request.isLine = true;
         line.request.wasRefused = truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
@@ -404,7 +398,7 @@ desk.resume(file.id);
 
     /** When all work has ended. */
     void atEnd() {
-        
+
         for (File file : files(any -> any.isStarted)) {
             Batch batch = desk.find(file.id);
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
@@ -429,7 +423,6 @@ desk.resume(file.id);
             violations.add("M14 a line is skipped as already refunded although money is left", line.key);
         }
     }
-
 
     /** That file is judged for the line instead. */
     private boolean isInLaterFile(File file, FileLine line) {

@@ -37,7 +37,6 @@ final class ChangeOver {
     private final Shop shop;
     private final Violations violations;
 
-
     ChangeOver(
             Truth truth,
             Story story,
@@ -321,6 +320,4 @@ final class ChangeOver {
         }
         return true;
     }
-
-
 }

@@ -18,7 +18,6 @@ import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
@@ -60,7 +59,7 @@ final class Desk {
         UNREACHABLE,
         /** Other money may have paid the refund's debt, so it is not sent. */
         OTHER_MONEY,
-DATA_LOSS,
+        DATA_LOSS,
         /** A report that nothing has confirmed. */
         UNPROVEN,
         /** A report has put the books in doubt, and the payment cannot be read. */
@@ -172,7 +171,6 @@ DATA_LOSS,
                 case ACCEPT -> "accept the difference";
                 case RECORD_TRANSFER -> "record a transfer";
                 case CLOSE_DISPUTE -> "close the dispute " + id;
-                
             };
         }
     }
@@ -203,7 +201,7 @@ DATA_LOSS,
     private final Product product;
     private final Transactions transactions;
     private final Resolutions resolutions;
-    
+
     private final Map<Subject, Page> pages = new HashMap<>();
     private long pagesAsOf;
     private List<Case> inbox;
@@ -213,7 +211,7 @@ DATA_LOSS,
     Desk(Product product) {
         this.product = product;
         transactions = product.transactions;
-        
+
         resolutions =
                 new Resolutions(transactions, any -> product.gateway.contract(), product::read, STAFF, Product.LIMITS);
     }
@@ -308,7 +306,6 @@ DATA_LOSS,
                 : new Subject.OfRefund(Product.key(request));
     }
 
-    
     private static Resolution resolution(Verb verb) {
         return switch (verb) {
             case BOOK -> Resolution.CONFIRM_SUCCEEDED;
@@ -323,7 +320,6 @@ DATA_LOSS,
             case ACCEPT -> Resolution.ACCEPT_DIFFERENCE;
             case RECORD_TRANSFER -> Resolution.RECORD_TRANSFER;
             case CLOSE_DISPUTE -> Resolution.CLOSE_DISPUTE;
-            
         };
     }
 
@@ -388,8 +384,6 @@ DATA_LOSS,
                 : resolutions.reject(waiting.proposal(), "not owed", FIRST);
         return !(answer instanceof ResolutionAnswer.Refused);
     }
-
-
 
     void setPause(boolean paused, String reason) {
         product.tick();

@@ -119,6 +119,7 @@ final class InboxJudge {
                 doubt == Doubt.MISSING_RESULT
                         || doubt == Doubt.SILENT_PROVIDER
                         || doubt == Doubt.UNCERTAIN_FAILURE
+                        || doubt == Doubt.DATA_LOSS
                         || misleads;
             case "hint_unproven", "payment_unread" ->
                 !story.looksUpAnyRefund()
@@ -195,7 +196,7 @@ final class InboxJudge {
     }
 
     private void requireTrueReason(Request request, Case review) {
-        
+
         if (review.topic() == Topic.MAY_BE_SENT
                 && request.sends == 0
                 && !violations.excuseIf(
@@ -204,10 +205,7 @@ final class InboxJudge {
         }
         boolean neverAnswers =
                 story.isArchetype() && story.contract().lookup().ways().isEmpty();
-        if (review.topic() == Topic.UNREACHABLE
-                && !request.metSilence
-                && !neverAnswers
-                ) {
+        if (review.topic() == Topic.UNREACHABLE && !request.metSilence && !neverAnswers) {
             violations.add("P5 a provider that answers is listed as unreachable", request.key);
         }
     }

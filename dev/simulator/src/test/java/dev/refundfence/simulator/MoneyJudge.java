@@ -314,7 +314,6 @@ final class MoneyJudge {
                 .requests(other -> other.asker == Asker.SHOP
                         && other.acceptedAt > 0
                         && !other.isHistory
-                        
                         && !other.inKronur
                         && !other.heard.isUnpaid()
                         && !other.askedAt.isBefore(today))

@@ -135,7 +135,24 @@ record Move(Kind kind, String how, int which) {
                 REJECT_REQUEST);
 
         /** What may happen beside a restore: tier 1 of the failure model. */
-        static final Set<Kind> ROUTINE = EnumSet.of(ASK, ASK_FOR_ALL, ASK_AS_SEEN, CANCEL, OTHER_PAYMENT, NEXT_SEND, LOOK_UPS, COMPLETE, WEBHOOKS, DELIVER, STALL, WAKE, CRASH, WAIT, PAUSE, RESUME, APPROVE_REQUEST);
+        static final Set<Kind> ROUTINE = EnumSet.of(
+                ASK,
+                ASK_FOR_ALL,
+                ASK_AS_SEEN,
+                CANCEL,
+                OTHER_PAYMENT,
+                NEXT_SEND,
+                LOOK_UPS,
+                COMPLETE,
+                WEBHOOKS,
+                DELIVER,
+                STALL,
+                WAKE,
+                CRASH,
+                WAIT,
+                PAUSE,
+                RESUME,
+                APPROVE_REQUEST);
 
         /** In how many of a hundred stories it may occur. */
         final int share;
@@ -183,7 +200,9 @@ record Move(Kind kind, String how, int which) {
     }
 
     boolean isExceptionalSend() {
-        return kind == Kind.NEXT_SEND && Set.of("declined", "no_funds", "fails", "pays_less", "pays_more").contains(how);
+        return kind == Kind.NEXT_SEND
+                && Set.of("declined", "no_funds", "fails", "pays_less", "pays_more")
+                        .contains(how);
     }
 
     /** For a move whose option is an amount in euros. */

@@ -254,7 +254,7 @@ final class Operators {
         Request request = open.page().request();
         boolean unpaid =
                 truth.sentFor(request).isEmpty() && transfersFor(request).isEmpty();
-        
+
         boolean unwanted = request.heard == Heard.CANCELLED
                 || (request.heard != Heard.ACCEPTED && open.page().offers().contains(Verb.SEND_AGAIN));
         return switch (command.verb()) {

@@ -28,7 +28,7 @@ final class Play implements Workers.Surroundings {
     private static final Duration A_DAY = Duration.ofHours(25);
     private static final int MOST_ROUNDS = 40;
     private static final int MOST_DECISIONS = 25;
-private static final int MOST_REPEATS = 5;
+    private static final int MOST_REPEATS = 5;
 
     private final Story story;
     private final IntFunction<Move> moves;
@@ -155,8 +155,8 @@ private static final int MOST_REPEATS = 5;
             case WAKE -> workers.wake(move);
             case WAIT -> waitFor(move.how());
             case BACK_UP -> restore.backUp();
-case RESTORE -> restore.restore(move);
-case RECOVER -> restore.recover();
+            case RESTORE -> restore.restore(move);
+            case RECOVER -> restore.recover();
             case PAUSE -> pauses.pause(move);
             case RESUME -> pauses.resume();
             case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
@@ -243,9 +243,9 @@ case RECOVER -> restore.recover();
     private void end() {
         workers.calmDown();
         while (restore.recover()) {
-workers.startAfresh();
-workers.work();
-}
+            workers.startAfresh();
+            workers.work();
+        }
         shop.listen();
         debts.requireInInbox(workers.plan(), desk::inbox);
         truth.say("The faults stop.");
@@ -290,7 +290,7 @@ workers.work();
         debts.atEnd(workers.plan(), product::announcedOutsideMoney);
         progress.atEnd();
         batches.atEnd();
-restore.atEnd();
+        restore.atEnd();
     }
 
     private void uploadLastFile() {

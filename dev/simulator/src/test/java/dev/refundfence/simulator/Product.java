@@ -20,12 +20,9 @@ import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.recovery.DataLossDetector;
-import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -38,6 +35,8 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.WaitsFor;
@@ -101,7 +100,6 @@ class Product {
     private static final String PAYMENT = "payment-";
     private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration BEGIN_WITHIN = Duration.ofSeconds(5);
-    
 
     private static final String EVENTS = "SELECT id, type, payload FROM outbox_events WHERE id > ? ORDER BY id";
 
@@ -479,7 +477,6 @@ class Product {
         return ids;
     }
 
-
     /** The batch of the refund with this key; null if there is no such refund, and zero for a single one. */
     Long batchOf(String key) {
         String query = "SELECT batch_id FROM refund_jobs WHERE operation_key = '" + key + "'";
@@ -619,7 +616,6 @@ class Product {
     /** The background work that is done from time to time. */
     void sweep() {
         tick();
-        
 
         new OrphanMatcher(transactions).matchNext(100);
     }

@@ -289,7 +289,7 @@ final class ProgressJudge {
             // No event says that a seller is back.
             case "seller_disconnected" ->
                 !truth.everDisconnectedSellers.contains(request.payment()) || !isDueWithin(open.dueAt(), LONGEST_POLL);
-            
+
             default -> !isDueWithin(open.dueAt(), hasCauseToWait(request) ? LONGEST_POLL : longestWait());
         };
     }
@@ -337,7 +337,7 @@ final class ProgressJudge {
     /** The product has refused a decision until somebody asks for a look-up. */
     void lookUpIsDemanded(Request request) {
         if (!violations.excuseIf(request.metSilence, Excuse.SILENT_PROVIDER)
-                ) {
+                && !violations.excuseIf(truth.isRestored, Excuse.DATA_LOSS)) {
             violations.add("P2 people must ask for a look-up that the product could make", request.key);
         }
     }

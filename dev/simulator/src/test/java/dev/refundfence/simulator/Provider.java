@@ -79,8 +79,8 @@ final class Provider {
     final List<Webhook> late = new ArrayList<>();
     final List<Webhook> prompt = new ArrayList<>();
 
-/** The webhooks that a replay sends again, whether or not they have arrived. */
-final List<Webhook> replayable = new ArrayList<>();
+    /** The webhooks that a replay sends again, whether or not they have arrived. */
+    final List<Webhook> replayable = new ArrayList<>();
 
     /** The request whose send the adapter is making. Most brands' requests do not name it. */
     volatile Request sending;
@@ -601,7 +601,7 @@ final List<Webhook> replayable = new ArrayList<>();
                 refunded(payout.payment()) + released(payout.payment()),
                 truth.now);
         replayable.add(webhook);
-if (webhookMode.equals("late") || (webhookMode.equals("lost") && isIrreplaceable(payout))) {
+        if (webhookMode.equals("late") || (webhookMode.equals("lost") && isIrreplaceable(payout))) {
             late.add(webhook);
         } else if (webhookMode.equals("lost") || isDisconnected(payout.payment())) {
             truth.say("  Its webhook is lost.");

@@ -59,8 +59,8 @@ final class Registrar {
     }
 
     void forgetRegistrations() {
-registered.clear();
-}
+        registered.clear();
+    }
 
     private Registration asBelieved(int payment) {
         int atProvider = truth.mistake == Mistake.ID ? payment + 1 : payment;

@@ -38,7 +38,7 @@ final class Restore {
     private final Desk desk;
     private final Operators operators;
     private final Uploads uploads;
-private final Violations violations;
+    private final Violations violations;
     private final List<Call> lostCalls = new ArrayList<>();
     private Step next = Step.BACK_UP;
     private int callsInBackup;
@@ -53,8 +53,8 @@ private final Violations violations;
             Desk desk,
             Operators operators,
             Uploads uploads,
-Violations violations) {
-this.uploads = uploads;
+            Violations violations) {
+        this.uploads = uploads;
         this.truth = truth;
         this.provider = provider;
         this.workers = workers;
@@ -72,8 +72,12 @@ this.uploads = uploads;
             case CANCEL, APPROVE_REQUEST -> next != Step.END_RECOVERY_MODE;
             case RESUME -> !truth.isRestored || next.compareTo(Step.RESUME) > 0;
             // At Adyen, the guide must be finished within seven days of the backup.
-case WAIT -> next == Step.BACK_UP || next == Step.DONE || !product.story.isAt(Brand.ADYEN) || !move.how().endsWith("d");
-default -> true;
+            case WAIT ->
+                next == Step.BACK_UP
+                        || next == Step.DONE
+                        || !product.story.isAt(Brand.ADYEN)
+                        || !move.how().endsWith("d");
+            default -> true;
         };
     }
 
@@ -101,6 +105,9 @@ default -> true;
             call.request().isLost = true;
             call.request().acceptedAt = 0;
         });
+        // A restore takes longer than a request can hang in the network.
+        provider.passTimeUntil(
+                truth.now.plus(product.story.contract().timeLimits().maxInFlight()));
         product.restore();
         registrar.forgetRegistrations();
         truth.isRestored = true;
@@ -126,8 +133,7 @@ default -> true;
                     repeat(lostCalls.removeFirst());
                 }
             }
-            case REPLAY_WEBHOOKS ->
-                replayWebhooks();
+            case REPLAY_WEBHOOKS -> replayWebhooks();
             case RESUME -> {
                 truth.say("An operator resumes sends.");
                 truth.paused = false;
@@ -219,8 +225,7 @@ default -> true;
     }
 
     void atEnd() {
-        lostAndWanted()
-                .forEach(request -> violations.add("M16 a lost request never gets a final answer", request.key));
+        lostAndWanted().forEach(request -> violations.add("M16 a lost request never gets a final answer", request.key));
     }
 
     private List<Request> lostAndWanted() {

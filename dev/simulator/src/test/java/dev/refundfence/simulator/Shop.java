@@ -8,12 +8,10 @@ import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
-import java.time.Duration;
 import java.util.List;
 
 /** The callers. The shop has one live request for each debt, and knows only what the product tells it. */
 final class Shop {
-
 
     private final Truth truth;
     private final Product product;
@@ -107,9 +105,9 @@ final class Shop {
                 && request.seenCents > 0
                 && !truth.hasPayout(request.payment(), payout -> !payout.isLive())
                 && truth.requestsOf(request.payment()).stream()
-                        .noneMatch(other -> other.firstClick == request
-                                
-                                || (other.acceptedAt > 0 && other.heard.isUnpaid()))));
+                        .noneMatch(other ->
+                                other.firstClick == request || (other.acceptedAt > 0 && other.heard.isUnpaid()))));
+
         if (first == null) {
             return false;
         }
@@ -192,8 +190,6 @@ final class Shop {
         }
     }
 
-
-
     boolean submit(Request request) {
         int payment = request.payment();
         truth.hasTrouble |= !truth.payoutsOf(payment, old -> old.oldKey != null && !old.isHistory)
@@ -210,10 +206,10 @@ final class Shop {
             truth.say("  That is " + euros(request.cents) + ".");
         }
         request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
-        
+
         if (answer == Acceptance.ACCEPTED) {
             request.heard = Heard.ACCEPTED;
-truth.calls.add(new Truth.Call(request, false));
+            truth.calls.add(new Truth.Call(request, false));
             request.acceptedAt = truth.lines.size();
             judge.accepted(request, product.plan());
             return true;
@@ -222,7 +218,7 @@ truth.calls.add(new Truth.Call(request, false));
             truth.say("  It is refused, because the balance has changed.");
             judge.refusedForItsBalance(request, balance);
             request.heard = Heard.REFUSED;
-request.didNotFit = true;
+            request.didNotFit = true;
             return true;
         }
         request.heard = Heard.REFUSED;
@@ -252,7 +248,7 @@ request.didNotFit = true;
     }
 
     /** After a restore, the product may not know of all earlier refunds yet. */
-private long unapproved(int payment) {
+    private long unapproved(int payment) {
         return truth.isRestored ? 0 : truth.asked(payment, Shop::isUnapproved);
     }
 
@@ -276,10 +272,10 @@ private long unapproved(int payment) {
         Cancellation answer = product.cancel(request);
         if (answer == Cancellation.CANCELLED) {
             request.heard = Heard.CANCELLED;
-truth.calls.add(new Truth.Call(request, true));
+            truth.calls.add(new Truth.Call(request, true));
             return truth.say("The shop cancels " + request.key + ".");
         }
-        
+
         // The move counts if it has broken an invariant, so that the story's text has it.
         return progress.isWronglyRefusedCancel(request, product.plan());
     }
@@ -292,7 +288,7 @@ truth.calls.add(new Truth.Call(request, true));
                 request.heard = event.heard();
                 request.heardCents = event.cents();
                 request.events.add(event.heard());
-                
+
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
                 if (event.heard() == Heard.FAILED) {

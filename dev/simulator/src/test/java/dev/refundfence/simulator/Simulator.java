@@ -21,9 +21,9 @@ final class Simulator implements AutoCloseable {
     static final long FIRST_SELLER_SEED = 2 * FIRST_BATCH_SEED;
 
     /** The stories of this seed and all higher ones have a database restore, and neither batches nor sellers. */
-static final long FIRST_RESTORE_SEED = 3 * FIRST_BATCH_SEED;
+    static final long FIRST_RESTORE_SEED = 3 * FIRST_BATCH_SEED;
 
-private static final String ARCHETYPE = "archetype";
+    private static final String ARCHETYPE = "archetype";
 
     /** A repeated one is likelier. */
     private static final List<String> PROVIDERS =
@@ -63,7 +63,7 @@ private static final String ARCHETYPE = "archetype";
     Result play(long seed) {
         Random random = random(seed);
         Theme.Family family = family(seed);
-Story story = new Story(provider(family, random), List.of());
+        Story story = new Story(provider(family, random), List.of());
         Theme theme = Theme.any(story.provider(), family, random);
         // Most doubts are about equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;
@@ -95,7 +95,9 @@ Story story = new Story(provider(family, random), List.of());
         String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
         String drawn = family == Theme.Family.WITH_RESTORE
                 ? Brand.values()[random.nextInt(Brand.values().length)].word()
-                : PROVIDERS.get(random.nextInt(PROVIDERS.size())).replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
+                : PROVIDERS
+                        .get(random.nextInt(PROVIDERS.size()))
+                        .replace(ARCHETYPE, archetype.toLowerCase(Locale.ROOT));
         return System.getProperty("simulator.provider", drawn);
     }
 

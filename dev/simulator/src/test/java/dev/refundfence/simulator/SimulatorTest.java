@@ -75,7 +75,7 @@ class SimulatorTest {
 
     @Test
     void random_shops_with_a_past_break_no_invariant() throws IOException {
-        assertThat(Search.run(-50, 50)).isEmpty();
+        assertThat(Search.run(-100, 50)).isEmpty();
     }
 
     @Test

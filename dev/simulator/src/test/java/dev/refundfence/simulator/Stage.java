@@ -85,7 +85,7 @@ final class Stage implements AutoCloseable {
     /** Empty tables, under the application's user, whose time is what {@code clock} says. */
     DataSource emptyDatabase(Supplier<Instant> clock) {
         forEachTable((table, columns) -> "DELETE FROM " + table);
- asOwner("INSERT INTO recovery_state (id) VALUES (1)");
+        asOwner("INSERT INTO recovery_state (id) VALUES (1)");
         return new HikariDataSource() {
             private Connection session;
             private Instant time;

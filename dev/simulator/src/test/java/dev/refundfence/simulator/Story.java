@@ -81,5 +81,4 @@ record Story(String provider, List<Move> moves) {
         return Stream.concat(Stream.of(provider), moves.stream().map(Move::toString))
                 .collect(Collectors.joining(","));
     }
-
 }

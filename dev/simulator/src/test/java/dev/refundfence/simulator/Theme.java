@@ -51,7 +51,7 @@ enum Theme {
     ODD_HISTORY(2, "ask_in_own_history? old_refund? old_transfer", "replay ask declare"),
     PARCELS(2, "first_parcel old_refund? carry? ask? capture_more", "ask repeat_first_parcel declare"),
     MISTAKE(3, "dashboard? misregister correct? pause? stall:after_claim? ask correct", "correct resume ask"),
-    
+
     // Batches
     PREVIEW_WAITS(4, "batch ask? dashboard? wait? start_batch run_batch correct_batch?", "ask start_batch"),
     APPROVAL_WAITS(2, "operators_batch ask? dashboard? dispute? start_batch run_batch", "ask correct_batch"),
@@ -87,8 +87,8 @@ enum Theme {
         WITH_PAST,
         WITH_BATCHES,
         WITH_SELLERS,
- WITH_RESTORE
- }
+        WITH_RESTORE
+    }
 
     private static final int MOST_TRIES = 80;
 

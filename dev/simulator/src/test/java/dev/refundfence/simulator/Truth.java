@@ -43,9 +43,9 @@ final class Truth {
     final List<Decision> decisions = new ArrayList<>();
 
     /** The requests and cancels that the product has accepted, in their order. */
-final List<Call> calls = new ArrayList<>();
+    final List<Call> calls = new ArrayList<>();
 
-/** The story in plain words. */
+    /** The story in plain words. */
     final List<String> lines = new ArrayList<>();
 
     /** The requests whose send hangs in the network, and may still move money. */
@@ -139,7 +139,7 @@ final List<Call> calls = new ArrayList<>();
 
     record Call(Request request, boolean isCancel) {}
 
-enum Mistake {
+    enum Mistake {
         ID,
         TOO_MUCH,
         TOO_LITTLE,
@@ -205,16 +205,12 @@ enum Mistake {
         boolean isHistory;
 
         /** Whether a restore has lost it, and no repeat has had a final answer yet. */
-boolean isLost;
+        boolean isLost;
 
         /** Whether it is a line of a batch. */
         boolean isLine;
 
-        
-
         boolean isOfCancelledBatch;
-
-        
 
         /** Whether its batch is being cancelled, so that the dispatcher skips it. */
         boolean waitsForBatchRunner;

@@ -10,7 +10,6 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -56,8 +55,6 @@ final class Workers implements Product.Wire {
     private static final class WorkerDies extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
-
-    
 
     final Product product;
 
@@ -165,7 +162,6 @@ final class Workers implements Product.Wire {
                         && !truth.request(open.key()).waitsForBatchRunner);
     }
 
-
     /** Lets that time pass, with the work that falls due in it. */
     void pass(Duration time) {
         Instant end = truth.now.plus(time);
@@ -247,7 +243,7 @@ final class Workers implements Product.Wire {
             return;
         }
         network.requireWorking();
-        
+
         Payout payout = webhook.about().payout();
         payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
                 && webhook.about().status() == payout.status
