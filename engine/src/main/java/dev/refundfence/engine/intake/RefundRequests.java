@@ -75,7 +75,8 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         }
         try {
             FoundPayment found = registrations.findFurtherCapture(stored.payment());
-            CaughtUp caughtUp = registrations.catchUp(stored.payment(), found, needsBalance);
+            // The refunds are read too, because one of them may be this request, sent before a restore.
+            CaughtUp caughtUp = registrations.catchUp(stored.payment(), found, true);
             return request.all() && registrations.mayHaveUnlistedReturn(stored, caughtUp)
                     ? new AcceptAnswer.Refused(
                             RefusalCode.BALANCE_UNDECIDED,
