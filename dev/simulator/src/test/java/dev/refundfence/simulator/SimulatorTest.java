@@ -75,7 +75,7 @@ class SimulatorTest {
 
     @Test
     void random_shops_with_a_past_break_no_invariant() throws IOException {
-        assertThat(Search.run(-50, 50)).isEmpty();
+        assertThat(Search.run(-100, 50)).isEmpty();
     }
 
     @Test
@@ -114,6 +114,20 @@ class SimulatorTest {
     void nor_do_other_sellers() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 400)))
+                .isEmpty();
+    }
+
+    @Test
+    void random_restores_break_no_invariant() throws IOException {
+        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("model")
+    void nor_do_other_restores() throws IOException {
+        long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
+        assertThat(Search.run(Simulator.FIRST_RESTORE_SEED + from, Integer.getInteger("simulator.count", 200)))
                 .isEmpty();
     }
 
