@@ -58,7 +58,7 @@ class AcceptanceTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void a_repeated_request_stores_a_refund_that_the_database_has_lost(boolean runHasEnded) throws Exception {
-        script.on("claim", unclaimed(Result.PAUSED, due().waitingFor("paused", "paused: database_changed")));
+        script.on("claim", unclaimed(Result.PAUSED, due().waitingFor("paused", "paused: recovery_mode")));
         assertThat(fixture.request()).isEqualTo(new Acceptance.Accepted());
         fixture.awaitIdle();
         script.stored(null);

@@ -66,10 +66,12 @@ final class Restore {
         product = workers.product;
     }
 
-    /** Recovery mode rejects cancels and approvals, and only the guide's own step resumes sends. */
+    /** Recovery mode rejects approvals, and only the guide's own step resumes sends. */
     boolean allows(Move move) {
         return switch (move.kind()) {
-            case CANCEL, APPROVE_REQUEST -> next != Step.END_RECOVERY_MODE;
+            // The guide allows no new cancel until the reviews are decided.
+            case CANCEL -> !truth.isRestored || next == Step.DONE;
+            case APPROVE_REQUEST -> next != Step.END_RECOVERY_MODE;
             case RESUME -> !truth.isRestored || next.compareTo(Step.RESUME) > 0;
             // At Adyen, the guide must be finished within seven days of the backup.
             case WAIT ->

@@ -75,11 +75,11 @@ enum Theme {
             "empty_balance next_send? ask? other_payment? batch start_batch run_batch top_up?",
             "top_up cancel cancel_batch decide"),
 
-    // A restore. In the gaps between its steps, the story draws further moves.
-    LOST_REQUEST(3, "ask? * back_up * next_send? ask * restore * recover * recover * recover * recover *", "ask"),
-    LOST_SEND(2, "pause ask * back_up next_send? resume * restore * recover * recover * recover * recover *", "wait"),
-    LOST_CANCEL(2, "pause ask * back_up * cancel ask? * restore * recover * recover * recover * recover *", "cancel"),
-    LOST_RESULT(2, "crash? stall? next_send ask back_up * wake? * restore * recover * recover * recover *", "complete");
+    // A restore. As the guide asks, the shop repeats its lost requests before it makes new ones.
+    LOST_REQUEST(3, "ask? * back_up * next_send? ask * restore recover recover * recover * recover *", "ask"),
+    LOST_SEND(2, "pause ask * back_up next_send? resume * restore recover recover * recover * recover *", "wait"),
+    LOST_CANCEL(2, "pause ask * back_up * cancel ask? * restore recover recover * recover * recover *", "cancel"),
+    LOST_RESULT(2, "crash? stall? next_send ask back_up * wake? * restore recover recover * recover *", "complete");
 
     /** Each has seeds of its own, so that a new theme changes no story of the other families. */
     enum Family {
