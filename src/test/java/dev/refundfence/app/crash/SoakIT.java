@@ -115,8 +115,6 @@ class SoakIT {
     void temporal_forgets_everything_and_the_database_is_killed_meanwhile() {
         survives(LENGTH, () -> {
             forgetWorkflows();
-            // Both at once look like a restored backup and pause the sends, which LossyFailoverIT tests.
-            shop.awaitZero("missing record of the database", () -> watch.databaseIsRecorded() ? 0 : 1);
             killDatabase();
         });
     }
