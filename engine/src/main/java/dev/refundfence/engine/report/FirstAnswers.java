@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.BatchGate;
@@ -54,6 +55,7 @@ public record FirstAnswers(Transactions transactions, Supplier<@Nullable Standst
                 : DSL.or(
                         REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.nowPlus(longestWait)),
                         SENDS_ARE_STOPPED,
+                        RecoveryMode.IS_ON,
                         BATCH_IS_STOPPED);
         Condition isNotSentSoon = REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(isSendPutOff);
         // A refund that has ended, is in review or is held has no next run.

@@ -1,0 +1,15 @@
+package dev.refundfence.engine.db;
+
+import static dev.refundfence.engine.schema.Tables.DATABASE_ID;
+
+/** Distinguishes this database from others that use the same Temporal server. */
+public final class DatabaseId {
+
+    private DatabaseId() {}
+
+    /** Returns the schema's name and the id that its migration generated. A copy under the same schema name returns the same text. */
+    public static String read(Transactions transactions) {
+        return transactions.read(sql ->
+                "schema " + sql.fetchValue("SELECT DATABASE()") + " (id " + sql.fetchValue(DATABASE_ID.ID) + ")");
+    }
+}
