@@ -162,8 +162,6 @@ services:
       # The port is published on loopback only, but requests come from Docker's gateway.
       REFUNDS_REVIEW_ALLOW_PLAIN_HTTP: "true"
       REFUNDS_ALLOW_PLAIN_HTTP_BEARER_KEYS: "true"
-      # This stack holds no real money, and may be down for days. Keep the default in production.
-      REFUNDS_DB_MAX_HEARTBEAT_GAP: 0s
       SERVER_PORT: "8080"
       SERVER_ADDRESS: 0.0.0.0
       MANAGEMENT_SERVER_PORT: "8081"

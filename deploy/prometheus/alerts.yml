@@ -19,14 +19,14 @@ groups:
           summary: "{{ $labels.instance }} does not reach its database: it accepts and moves no refund"
           runbook: docs/how-to/runbook.md#refunddatabaseaway
 
-      # A forgotten seal, or an instance that stays on a possible copy. While no refund is due, no other alert shows it.
-      - alert: RefundDatabaseSealed
-        expr: refund_database_sealed == 1
-        for: 15m
+      # While no refund is due, no other alert shows that sends are stopped.
+      - alert: RefundRecoveryMode
+        expr: max(refund_recovery_mode) == 1
+        for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} refuses requests and webhooks: its database is sealed, or may be a copy"
-          runbook: docs/how-to/runbook.md#refunddatabasesealed
+          summary: "Recovery mode is on, and no refunds are sent: run 'refunds recovery status'"
+          runbook: docs/how-to/runbook.md#refundrecoverymode
 
       # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
       # A stuck batch has no provider.
@@ -66,7 +66,7 @@ groups:
           summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.provider }} have no answer"
           runbook: docs/how-to/runbook.md#refundproviderfailing
 
-      # A pause while no refund is due. It may be the only sign that the database has lost commits.
+      # A pause while no refund is due.
       - alert: RefundProviderPaused
         expr: max by (provider) (refund_provider_paused) == 1 unless on (provider) refund_standstill
         for: 15m

@@ -102,7 +102,6 @@ podDisruptionBudget:
   # If set, it is used in place of maxUnavailable.
   # minAvailable: 1
 
-# After a database failover a start takes 20 s longer.
 startupProbe:
   httpGet: {path: /actuator/health/liveness, port: management}
   periodSeconds: 3

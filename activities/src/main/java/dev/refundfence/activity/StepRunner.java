@@ -1,9 +1,11 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import io.temporal.activity.Activity;
+import io.temporal.failure.ApplicationErrorCategory;
 import io.temporal.failure.ApplicationFailure;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,6 +32,13 @@ final class StepRunner {
             return result;
         } catch (CommitUnknownException e) {
             throw failure(FailureTypes.COMMIT_UNKNOWN, step, e);
+        } catch (RecoveryModeException e) {
+            // Temporal retries the step until recovery mode ends, and logs a benign failure only at debug level.
+            throw ApplicationFailure.newBuilder()
+                    .setType(FailureTypes.DATABASE)
+                    .setMessage(step + ": " + e.getMessage())
+                    .setCategory(ApplicationErrorCategory.BENIGN)
+                    .build();
         } catch (DatabaseFailedException e) {
             throw failure(FailureTypes.DATABASE, step, e);
         }

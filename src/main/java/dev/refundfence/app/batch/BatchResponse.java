@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param name The file's name, as it was uploaded.
  * @param sourceId The batch whose unpaid lines this one checks again. An uploaded file has none.
  * @param state One of checking, checked, running, paused, finished and cancelled.
- * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance},
- *     {@code daily_limit} or {@code failover}.
+ * @param pause Why it is paused: {@code operator}, {@code caller}, {@code many_failures}, {@code low_balance} or
+ *     {@code daily_limit}.
  * @param note A text that explains why the batch has paused itself, or why its check waits.
  * @param lines How many lines the file has, without its header.
  * @param checkedLines How many lines have been validated so far.

@@ -38,7 +38,7 @@ final class ApiClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     // Longer than the server waits for a lock or a database connection.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration TRANSFER_TIMEOUT = Duration.ofMinutes(15);
+    private static final Duration LONG_TIMEOUT = Duration.ofMinutes(15);
 
     /** Authenticates a request with a caller's signature, or with an operator's password or token. */
     interface Credentials {
@@ -83,14 +83,23 @@ final class ApiClient {
         return requireSuccess(send(HttpMethod.POST, path, body));
     }
 
+    /** Like {@link #post}, for a request that may take minutes. */
+    JsonNode postAndWait(String path, Map<String, Object> body) {
+        return requireSuccess(send(HttpMethod.POST, path, body, LONG_TIMEOUT));
+    }
+
     JsonNode put(String path, Map<String, Object> body) {
         return requireSuccess(send(HttpMethod.PUT, path, body));
     }
 
     /** Sends {@code body} as JSON, or no body if it is null. Returns the response whatever its status. */
     Reply send(HttpMethod method, String path, @Nullable Map<String, Object> body) {
+        return send(method, path, body, READ_TIMEOUT);
+    }
+
+    private Reply send(HttpMethod method, String path, @Nullable Map<String, Object> body, Duration timeout) {
         byte[] json = body == null ? null : JsonMapper.shared().writeValueAsBytes(body);
-        var request = newRequest(method, path, json == null ? null : Sha256.digest(json), READ_TIMEOUT);
+        var request = newRequest(method, path, json == null ? null : Sha256.digest(json), timeout);
         if (json != null) {
             request.contentType(MediaType.APPLICATION_JSON).body(json);
         }
@@ -100,7 +109,7 @@ final class ApiClient {
     /** Posts a CSV file of any size. {@code progress} receives the number of bytes that were sent so far. */
     Reply upload(String path, InputFile csv, LongConsumer progress) throws IOException {
         // The Content-Length lets the application tell a broken connection from the end of the file.
-        var request = newRequest(HttpMethod.POST, path, csv.sha256(), TRANSFER_TIMEOUT)
+        var request = newRequest(HttpMethod.POST, path, csv.sha256(), LONG_TIMEOUT)
                 .contentType(new MediaType("text", "csv"))
                 .contentLength(csv.size())
                 .body(into -> copyWithProgress(csv.path(), into, progress));
@@ -109,7 +118,7 @@ final class ApiClient {
 
     /** A GET that may take minutes. If {@code file} is not null, a 2xx response's body is written there instead of being returned. */
     Reply download(String path, @Nullable Path file) {
-        return exchange(HttpMethod.GET, path, newRequest(HttpMethod.GET, path, null, TRANSFER_TIMEOUT), file);
+        return exchange(HttpMethod.GET, path, newRequest(HttpMethod.GET, path, null, LONG_TIMEOUT), file);
     }
 
     /** Returns the response's JSON. Throws {@link RefusedException} unless the status is 2xx and the body is JSON. */

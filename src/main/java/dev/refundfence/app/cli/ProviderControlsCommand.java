@@ -64,46 +64,16 @@ abstract class ProviderControlsCommand extends PrintingCommand {
         @Option(names = "--reason", required = true, description = "The reason, for the record.")
         private String reason;
 
-        @Option(
-                names = "--new-database",
-                description = "Adopts the database after a failover, a move or a restore. Unless it provably has every"
-                        + " commit, each refund then counts as possibly sent: see docs/explanation/failover.md.")
-        private boolean newDatabase;
-
-        @Option(
-                names = "--transfers-checked",
-                description = "With --new-database: you have compared the bank's statement with the audit log, and"
-                        + " every bank transfer is recorded.")
-        private boolean transfersChecked;
-
-        @Option(
-                names = "--not-restored-since",
-                paramLabel = "TIME",
-                description =
-                        "After everything was off: says that the database was not restored since this time, which a"
-                                + " plain resume names. Resumes all providers. If that is untrue, refunds can be paid twice.")
-        private @Nullable String notRestoredSince;
-
         @Override
         Map<String, Object> changedControls() {
-            return Map.of(
-                    "sends_paused",
-                    false,
-                    "new_database",
-                    newDatabase,
-                    "transfers_checked",
-                    transfersChecked,
-                    "reason",
-                    reason);
+            return Map.of("sends_paused", false, "reason", reason);
         }
 
         @Override
         JsonNode update(ApiClient api, String path, Map<String, Object> changedControls) {
             JsonNode current = api.get(path);
             Map<String, Object> body = new HashMap<>(changedControls);
-            if (notRestoredSince != null) {
-                body.put("not_restored_since", notRestoredSince);
-            }
+
             if (current.path("sends_paused").asBoolean()) {
                 body.put("changed_at", current.path("changed_at").asString());
                 printProgress("Lifting this pause:");

@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
                 "Recomputes our records from their rows and names each difference. Exit status 1 if there is one.",
         footer = {
             "It compares our own tables with each other. Only a settlement file shows what the provider did:",
-            "see the command settlement. Open cases and webhook gaps are shown, and do not change the exit status.",
+            "see the command settlement. Open cases are shown, and do not change the exit status.",
             "Only reads, and may run beside the application. It finds the database in the same settings as serve",
             "(REFUNDS_DB_URL, REFUNDS_DB_USER and REFUNDS_DB_PASSWORD), else it takes that of the stack that is up."
         })
@@ -40,33 +40,24 @@ final class Verify extends PrintingCommand {
     public Integer call() {
         Findings findings = DatabaseStartup.runConsistencyCheck(
                 findDatabaseLogin(SettingsCheck.bindDatabase(settings.load())),
-                audit -> new Findings(
-                        audit.findInconsistencies(), audit.countOpenCases(), audit.providersWithWebhookGaps()));
+                audit -> new Findings(audit.findInconsistencies(), audit.countOpenCases()));
         return printFindings(findings, out());
     }
 
-    record Findings(List<Inconsistency> differences, int openCases, List<String> webhookGaps) {}
+    record Findings(List<Inconsistency> differences, int openCases) {}
 
     int printFindings(Findings findings, PrintWriter out) {
         List<Inconsistency> differences = findings.differences();
         if (json) {
             out.println(JsonMapper.shared()
-                    .writeValueAsString(new TreeMap<>(Map.of(
-                            "differences",
-                            differences,
-                            "open_cases",
-                            findings.openCases(),
-                            "webhook_gaps",
-                            findings.webhookGaps()))));
+                    .writeValueAsString(
+                            new TreeMap<>(Map.of("differences", differences, "open_cases", findings.openCases()))));
         } else {
             differences.forEach(found -> out.println(TextTables.sanitize(found.where() + ": " + found.what() + " is "
                     + found.stored() + ", recomputed " + found.recomputed())));
             out.println(differences.isEmpty() ? "our records are consistent" : "differences: " + differences.size());
             out.println("open cases: " + findings.openCases() + (findings.openCases() == 0 ? "" : "; see the desk"));
-            if (!findings.webhookGaps().isEmpty()) {
-                out.println("our records may be incomplete: a failover may have lost webhooks of "
-                        + String.join(", ", findings.webhookGaps()) + "; see the command webhook-gap");
-            }
+
             out.println("This compares our own tables. Only a settlement file shows what the provider did:"
                     + " see the command settlement.");
         }

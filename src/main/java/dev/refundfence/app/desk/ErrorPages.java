@@ -5,7 +5,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Messages;
-import dev.refundfence.engine.db.DatabaseSealedException;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -70,7 +70,7 @@ class ErrorPages {
     static final Failure MISSING_ROLE = new Failure(403, "no_role");
     private static final Failure STATEMENT_REFUSED = new Failure(500, "database_refused");
     private static final Failure DATABASE_UNAVAILABLE = new Failure(503, "no_database");
-    private static final Failure DATABASE_SEALED = new Failure(503, "database_sealed");
+    private static final Failure RECOVERY_MODE = new Failure(503, "recovery_mode");
     static final Failure INTERNAL_ERROR = new Failure(500, "internal_error");
 
     private final ViewResolver views;
@@ -102,6 +102,11 @@ class ErrorPages {
         return page(MISSING_ROLE);
     }
 
+    @ExceptionHandler(RecoveryModeException.class)
+    ModelAndView recoveryMode() {
+        return page(RECOVERY_MODE);
+    }
+
     @ExceptionHandler({DatabaseFailedException.class, CommitUnknownException.class})
     ModelAndView databaseUnavailable(RuntimeException failure) {
         LOG.warn("A page failed on the database: {}", failure.getMessage());
@@ -109,9 +114,7 @@ class ErrorPages {
     }
 
     static Failure databaseFailure(RuntimeException failure) {
-        if (failure instanceof DatabaseSealedException) {
-            return DATABASE_SEALED;
-        }
+
         return failure instanceof StatementRefusedException ? STATEMENT_REFUSED : DATABASE_UNAVAILABLE;
     }
 

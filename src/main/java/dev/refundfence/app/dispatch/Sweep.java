@@ -1,9 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.engine.batch.WaitingFiles;
-import dev.refundfence.engine.db.DatabaseSealedException;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.report.PersonalContent;
@@ -23,14 +21,13 @@ final class Sweep {
     // Keeps a pass well below the time after which it would count as hanging.
     private static final int MAX_PAGES = 100;
 
-    private final Holds holds;
     private final LowBalances lowBalances;
     private final OrphanMatcher orphanMatcher;
     private final PersonalContent personalContent;
     private final WaitingFiles waitingFiles;
 
     Sweep(Transactions transactions, PersonalContent personalContent) {
-        this.holds = new Holds(transactions);
+
         this.lowBalances = new LowBalances(transactions);
         this.orphanMatcher = new OrphanMatcher(transactions);
         this.personalContent = personalContent;
@@ -38,16 +35,14 @@ final class Sweep {
     }
 
     /**
-     * Releases refunds that were held because of a database failover or a low balance at the provider, once that is resolved. Matches
+     * Releases refunds that were held because of a low balance at the provider, once that is resolved. Matches
      * provider reports that arrived before their refund was known. Erases personal data whose retention has ended.
      */
     @Scheduled(fixedDelayString = "${refunds.sweep-every:5s}", initialDelayString = "${refunds.sweep-every:5s}")
     void sweep() {
         try {
             int pages = 0;
-            while (pages++ < MAX_PAGES
-                    && (holds.reevaluateAfterFailover(PAGE_SIZE).size() >= PAGE_SIZE
-                            || lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE)) {
+            while (pages++ < MAX_PAGES && lowBalances.releaseToppedUp(PAGE_SIZE).size() >= PAGE_SIZE) {
                 LOG.debug("a whole page of refunds is no longer held, so the next page follows at once");
             }
 
@@ -57,8 +52,7 @@ final class Sweep {
             }
             personalContent.eraseNextExpired();
             waitingFiles.deleteExpired();
-        } catch (DatabaseSealedException e) {
-            LOG.debug("this sweep pass waits: {}", e.getMessage());
+
         } catch (DatabaseFailedException | CommitUnknownException e) {
             LOG.warn("this sweep pass failed, the next one will retry: {}", e.getMessage());
         }

@@ -131,7 +131,7 @@ class BatchesController {
         return api.pause(toCaller(caller), id);
     }
 
-    /** Resumes a paused batch. If an operator or a database failover has paused it, only an operator can resume it. */
+    /** Resumes a paused batch. If an operator has paused it, only an operator can resume it. */
     @PostMapping("/{id}/resume")
     @Operation(operationId = "resumeBatch", summary = "Resume a paused batch")
     BatchResponse resume(Principal caller, @PathVariable String id) {

@@ -74,8 +74,8 @@ enum IntakeProblem implements ProblemCode {
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
      * Too little is left of the payment for now: another refund awaits its approval, or a webhook, a file or one operator says that money
-     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund
-     * or during a webhook gap. Retry later, with the same key.
+     * went back to the customer, and that is not yet confirmed, or the request is for {@code all} beside an open refund.
+     * Retry later, with the same key.
      */
     BALANCE_UNDECIDED(422, "More than what is left of the payment for now"),
     /**
@@ -96,7 +96,12 @@ enum IntakeProblem implements ProblemCode {
      * The refund cannot be cancelled now, for example because a worker is processing it. Wait as
      * {@code Retry-After} says, and try again.
      */
-    IN_PROGRESS(409, "Refund in progress");
+    IN_PROGRESS(409, "Refund in progress"),
+    /**
+     * Recovery mode is on because the database may have lost data, and nothing was changed. Send the same request again after an approver
+     * has ended it (see docs/how-to/restore.md).
+     */
+    RECOVERY_MODE(503, "Recovery mode");
 
     private final int status;
     private final String title;

@@ -263,7 +263,7 @@ class RefundsController {
 
     /**
      * Cancels a refund that was never sent, or that waits after its provider has refused it for a dispute, a missing capture or a low
-     * balance. It is refused if a database failover may have lost the record of a send. A refund in review can be cancelled too.
+     * balance. A refund in review can be cancelled too.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that its provider has not taken")

@@ -1,5 +1,6 @@
 package dev.refundfence.app.metrics;
 
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
@@ -50,15 +51,15 @@ class BacklogGauges {
     private final AtomicInteger databaseUp;
 
     @Autowired
-    BacklogGauges(Transactions transactions, MeterRegistry registry) {
-        this(new BacklogCounts(transactions)::read, transactions::refusesCommits, registry);
+    BacklogGauges(Transactions transactions, RecoveryMonitor recovery, MeterRegistry registry) {
+        this(new BacklogCounts(transactions)::read, () -> recovery.lastStatus().isOn(), registry);
     }
 
-    BacklogGauges(Supplier<Backlog> backlog, BooleanSupplier refusesCommits, MeterRegistry registry) {
+    BacklogGauges(Supplier<Backlog> backlog, BooleanSupplier isInRecoveryMode, MeterRegistry registry) {
         this.backlog = backlog;
         this.registry = registry;
         this.databaseUp = registry.gauge("refund.database.up", new AtomicInteger(1));
-        Gauge.builder("refund.database.sealed", () -> refusesCommits.getAsBoolean() ? 1 : 0)
+        Gauge.builder("refund.recovery.mode", () -> isInRecoveryMode.getAsBoolean() ? 1 : 0)
                 .register(registry);
     }
 

@@ -75,13 +75,8 @@ public enum OperatorProblem implements ProblemCode {
      */
     MAY_BE_PAID(409, "May be paid"),
     /**
-     * A database failover may have lost webhooks about the payment, and the provider cannot be asked about them. Before you refund by bank
-     * transfer, close this webhook gap (see docs/explanation/failover.md).
-     */
-    WEBHOOK_GAP(409, "Webhook gap"),
-    /**
-     * The caller has cancelled the refund after a database failover. Confirm it as succeeded if the provider has paid it, and otherwise end
-     * it with {@code confirm_nothing_moved}.
+     * The refund's batch is cancelled. Confirm the refund as succeeded if the provider has paid it, and otherwise end it with
+     * {@code confirm_nothing_moved}.
      */
     CANCEL_REQUESTED(409, "Cancel requested"),
     /** The payment is disputed. A refund by bank transfer must wait until the dispute is decided. */
@@ -92,12 +87,12 @@ public enum OperatorProblem implements ProblemCode {
      */
     PAYMENT_UNREAD(409, "Payment could not be read"),
     /**
-     * The provider may have paid the refund since we last asked it, or a database failover may have lost the record of a send. Use
+     * The provider may have paid the refund since we last asked it. Use
      * {@code look_up_again} first.
      */
     LOOK_UP_FIRST(409, "Look up first"),
     /**
-     * The provider may still execute an earlier send, the database has just restarted, or the provider must be asked about the refund
+     * The provider may still execute an earlier send, or the provider must be asked about the refund
      * before it is rejected. Try again later; for a send, {@code Retry-After} says when.
      */
     TOO_EARLY(409, "Too early"),
@@ -126,13 +121,15 @@ public enum OperatorProblem implements ProblemCode {
      */
     PAUSE_CHANGED(409, "Pause changed"),
     /**
-     * The database may have lost commits or been restored, another copy of it is in use, or bank transfers must be checked. Read
-     * {@code detail}. To go on with a database that may have lost commits, resume with {@code new_database} (see
-     * docs/explanation/failover.md).
+     * The command does not apply: recovery mode is already on or off, or a check has proved that data was lost. Nothing was changed. Read
+     * {@code detail}.
      */
-    DATABASE_CHANGED(409, "Database changed"),
-    /** The database cannot be sealed, or not unsealed on this server. Read {@code detail} (see docs/how-to/move-the-database.md). */
-    MOVE_REFUSED(409, "Move refused"),
+    RECOVERY_COMMAND_REJECTED(409, "Recovery command rejected"),
+    /**
+     * Recovery mode is on because the database may have lost data, and nothing was changed. Send the same request again after an approver
+     * has ended it (see docs/how-to/restore.md).
+     */
+    RECOVERY_MODE(503, "Recovery mode"),
     /**
      * The settlement file is malformed, incomplete, or another provider's report. Download it again, and upload it
      * unchanged (see docs/how-to/close-the-day.md).
@@ -154,7 +151,7 @@ public enum OperatorProblem implements ProblemCode {
     TOO_MANY_FILES(429, "Too many files"),
     /** The issuer of the single sign-on does not answer. Try again. */
     ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
-    /** Temporal did not answer when a workflow was to be restarted, or a decision about the database checked. Try again; that is safe. */
+    /** Temporal did not answer when a workflow was to be restarted. Try again; that is safe. */
     TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
 
     private final int status;

@@ -71,7 +71,7 @@ public final class ReviewService {
     }
 
     /** Converts and logs the store's answer. Throws a {@link ProblemException} for a refusal. */
-    public static Outcome outcomeOrThrow(ResolutionAnswer answer) {
+    private static Outcome outcomeOrThrow(ResolutionAnswer answer) {
         Outcome outcome = switch (answer) {
             case ResolutionAnswer.Applied applied -> new Outcome(applied.id(), "applied");
             case ResolutionAnswer.AwaitingApproval(long id) -> new Outcome(id, "awaiting_approval");

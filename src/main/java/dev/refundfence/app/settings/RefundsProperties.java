@@ -27,7 +27,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param lease How long a worker that has claimed a refund has it to itself before another worker may take it over. It is longer for a
  *     provider whose time-outs need that: the time for its longest look-up, or for reading the payment and sending the refund, plus 5s.
- * @param sweepEvery The pause after each pass of housekeeping. A pass releases refunds that waited because of a database failover or a low
+ * @param sweepEvery The pause after each pass of housekeeping. A pass releases refunds that waited because of a low
  *     balance at the provider, matches providers' reports that came before their refund was known, and erases personal text whose retention
  *     has ended.
  * @param admissionTimeout How long a refund that the dispatcher has released from its queue waits for a worker to claim it. Then it is
@@ -115,15 +115,8 @@ public record RefundsProperties(
      *     log in.
      * @param requestTimeout how long an HTTP request waits for the database before it gets a 503, and behind its sender's other requests
      *     before it gets a 429
-     * @param checkEvery How often each instance checks that the database has lost no commit and is still the one that is recorded for its
-     *     Temporal namespace (see docs/explanation/failover.md). Give all instances the same value.
-     * @param postFailoverWindow For how long new refunds are treated as possibly sent already, after an operator has accepted a database
-     *     that may have lost commits. In that time a caller may still repeat a request whose record was lost.
-     * @param maxHeartbeatGap If no instance has written its heartbeat to the database for longer than this, no refund is sent until an
-     *     approver says whether the database was restored from a backup meanwhile. With 0s, a restore of both the database and Temporal
-     *     goes unnoticed.
-     * @param diskMayLag Set it if the database server can restart under the same name from a copy of its disk that is a few seconds old, as
-     *     with asynchronous disk replication, so that such a loss of commits is noticed.
+     * @param checkEvery How often each instance checks that the database has lost no data, and that its Temporal namespace still
+     *     belongs to this database.
      */
     public record Db(
             @Nullable String url,
@@ -150,19 +143,7 @@ public record RefundsProperties(
             Duration requestTimeout,
 
             @DefaultValue("5s") @DurationMin(seconds = 1, message = "must be 1s or more")
-            Duration checkEvery,
-
-            @DefaultValue("30d")
-            @DurationMin(hours = 1, message = "must be 1h or more")
-            @DurationMax(days = 3650, message = "must be 3650d or less")
-            Duration postFailoverWindow,
-
-            @DefaultValue("1h")
-            @DurationMin(message = "must not be negative")
-            @DurationMax(days = 3650, message = "must be 3650d or less")
-            Duration maxHeartbeatGap,
-
-            @DefaultValue("false") boolean diskMayLag) {
+            Duration checkEvery) {
 
         public static final String URL_RULE =
                 "refunds.db.url (REFUNDS_DB_URL) must be set, like jdbc:mysql://host:3306/schema (for MariaDB too), with one host"

@@ -1,6 +1,7 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.engine.db.DatabaseSealedException;
+import dev.refundfence.app.operator.OperatorProblem;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.ProblemResponses;
 import dev.refundfence.http.ProblemWriter;
@@ -20,16 +21,14 @@ import org.springframework.web.bind.annotation.RestControllerAdvice;
 public class DatabaseProblems extends ProblemResponses {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseProblems.class);
-    private static final Duration SEALED_RETRY_AFTER = Duration.ofSeconds(2);
+    private static final Duration RECOVERY_RETRY_AFTER = Duration.ofSeconds(30);
 
-    @ExceptionHandler(DatabaseSealedException.class)
-    void databaseSealed(HttpServletResponse response) throws IOException {
+    @ExceptionHandler
+    void recoveryMode(RecoveryModeException rejected, HttpServletResponse response) throws IOException {
         ProblemWriter.write(
                 response,
                 new ProblemException(
-                        RequestProblem.DATABASE_UNAVAILABLE,
-                        "the database is being moved to another server; send the same request again after Retry-After seconds",
-                        SEALED_RETRY_AFTER));
+                        OperatorProblem.RECOVERY_MODE, String.valueOf(rejected.getMessage()), RECOVERY_RETRY_AFTER));
     }
 
     // Never claim that nothing was stored: a request can span several transactions, and the first may have committed.

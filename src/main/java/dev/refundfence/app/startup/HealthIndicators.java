@@ -2,8 +2,9 @@ package dev.refundfence.app.startup;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.limits.RequestPools;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.temporal.TemporalCheck;
-import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.types.RecoveryCause;
 import dev.refundfence.http.task.TaskWatch;
 import io.grpc.StatusRuntimeException;
 import java.sql.Connection;
@@ -74,18 +75,13 @@ final class HealthIndicators {
         }
     }
 
-    /**
-     * Up while Temporal is reachable, and a recent failover check (which compares the database with a record kept in Temporal) lets this
-     * instance send refunds. Refunds are still accepted while this is down.
-     */
+    /** Up while Temporal is reachable. Refunds are still accepted while this is down. */
     @Component("temporal")
     static class TemporalHealth implements HealthIndicator {
 
         private final TemporalCheck check;
-        private final FailoverMonitor failoverMonitor;
 
-        TemporalHealth(TemporalCheck check, FailoverMonitor failoverMonitor) {
-            this.failoverMonitor = failoverMonitor;
+        TemporalHealth(TemporalCheck check) {
             this.check = check;
         }
 
@@ -100,10 +96,29 @@ final class HealthIndicators {
             } catch (StatusRuntimeException e) {
                 return down("Temporal does not answer: " + e.getStatus().getCode());
             }
-            return failoverMonitor.holdsLease() || failoverMonitor.isSealed()
-                    ? Health.up()
-                    : down("the database could not be checked against Temporal lately, so this instance"
-                            + " neither sends nor cancels: see its log");
+            return Health.up();
+        }
+    }
+
+    /** Down in recovery mode. It is part of neither liveness nor readiness, because requests and webhooks must still be accepted. */
+    @Component("recovery")
+    static class RecoveryHealth implements HealthIndicator {
+
+        private final RecoveryMonitor monitor;
+
+        RecoveryHealth(RecoveryMonitor monitor) {
+            this.monitor = monitor;
+        }
+
+        @Override
+        public Health health() {
+            RecoveryCause cause = monitor.lastStatus().cause();
+            return cause == null
+                    ? Health.up().build()
+                    : Health.down()
+                            .withDetail("cause", cause.word())
+                            .withDetail("message", RecoveryMonitor.explain(cause))
+                            .build();
         }
     }
 
@@ -139,7 +154,6 @@ final class HealthIndicators {
                             .build();
         }
 
-        // Not TemporalHealth, which is also down while the task that checks for a failover hangs.
         private static boolean answers(TemporalCheck temporal) {
             try {
                 temporal.describeNamespace();

@@ -16,10 +16,10 @@ import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.UnansweredSends;
-import dev.refundfence.engine.failover.FailoverMonitor;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
+import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderType;
 import dev.refundfence.workflow.contract.RequestSigner;
@@ -74,18 +74,14 @@ public class ProcessingConfiguration {
             Transactions transactions,
             Providers providers,
             PermitBalances balances,
-            FailoverMonitor failoverMonitor,
+            DataLossDetector detector,
             RefundsProperties properties) {
         List<Admissions.Account> accounts = providers.names().stream()
                 .map(name -> new Admissions.Account(
                         name, providers.get(name).account(), providers.get(name).contract()))
                 .toList();
         return new Admissions(
-                transactions,
-                accounts,
-                balances,
-                properties.admissionTimeout(),
-                () -> failoverMonitor.whyCannotSend() == null);
+                transactions, accounts, balances, properties.admissionTimeout(), detector::hasLastCheckSucceeded);
     }
 
     @Bean

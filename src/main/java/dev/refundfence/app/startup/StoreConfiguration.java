@@ -5,7 +5,9 @@ import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.operator.SingleSignOn;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.temporal.NamespaceGuard;
 import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
@@ -20,7 +22,7 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.failover.FailoverMonitor;
+import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -35,6 +37,8 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.login.SsoAccounts;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.FirstAnswers;
 import dev.refundfence.engine.report.OutcomeFeed;
@@ -48,7 +52,6 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.sql.SeenNonces;
@@ -93,7 +96,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     EvidenceInbox.class,
     Reviews.class,
     WorkList.class,
-    WebhookGaps.class,
+    DataLossDetector.class,
     EventOutbox.class,
     UndeliveredEvents.class,
     SeenNonces.class,
@@ -236,10 +239,20 @@ public class StoreConfiguration {
         return new PersonalContent(transactions, properties.retention());
     }
 
+    @Bean
+    Recovery recovery(Transactions transactions, DataLossDetector detector, Providers providers) {
+        return new Recovery(transactions, detector, Set.copyOf(providers.names()));
+    }
+
+    @Bean
+    RecoveryMonitor recoveryMonitor(DataLossDetector detector, Recovery recovery) {
+        return new RecoveryMonitor(detector, recovery);
+    }
+
     /** On the pool of reading requests, which has a connection to spare even while writes are blocked. */
     @Bean
-    FirstAnswers firstAnswers(RequestPools pools, FailoverMonitor failoverMonitor) {
-        return new FirstAnswers(new Transactions(pools.reads()), failoverMonitor::whyCannotSend);
+    FirstAnswers firstAnswers(RequestPools pools, DataLossDetector detector, NamespaceGuard guard) {
+        return new FirstAnswers(new Transactions(pools.reads()), () -> findOutage(detector, guard));
     }
 
     @Bean
@@ -248,8 +261,16 @@ public class StoreConfiguration {
     }
 
     @Bean
-    Standstills standstills(Transactions transactions, Providers providers, FailoverMonitor failoverMonitor) {
-        return new Standstills(transactions, accountByProvider(providers), failoverMonitor::whyCannotSend);
+    Standstills standstills(
+            Transactions transactions, Providers providers, DataLossDetector detector, NamespaceGuard guard) {
+        return new Standstills(transactions, accountByProvider(providers), () -> findOutage(detector, guard));
+    }
+
+    private static @Nullable StandstillCause findOutage(DataLossDetector detector, NamespaceGuard guard) {
+        if (!detector.hasLastCheckSucceeded()) {
+            return StandstillCause.DATABASE_UNREACHABLE;
+        }
+        return guard.isTemporalReachable() ? null : StandstillCause.TEMPORAL_UNREACHABLE;
     }
 
     private static Function<String, @Nullable ProviderContract> contractByProvider(Providers providers) {

@@ -1,189 +1,181 @@
 package dev.refundfence.app.temporal;
 
+import com.google.protobuf.ByteString;
 import dev.refundfence.app.settings.StartRefusedException;
-import dev.refundfence.engine.dispatch.StandstillCause;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.failover.FailoverMonitor.CheckResult;
-import dev.refundfence.engine.failover.FailoverMonitor.State;
-import dev.refundfence.engine.failover.NamespaceBinding;
-import dev.refundfence.sql.CommitUnknownException;
-import dev.refundfence.sql.DatabaseFailedException;
 import io.grpc.Status;
-import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.Semaphore;
+import io.grpc.StatusRuntimeException;
+import io.temporal.api.common.v1.Memo;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.SearchAttributes;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.common.v1.WorkflowType;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.api.taskqueue.v1.TaskQueue;
+import io.temporal.api.workflow.v1.WorkflowExecutionInfo;
+import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.StartWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.WorkflowServiceGrpc.WorkflowServiceBlockingStub;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Checks at start-up and regularly ({@link FailoverMonitor}) that our Temporal namespace is not recorded as used by another database, and
- * ends the process if it is: the workers of two databases would take each other's workflow tasks. Thread-safe.
+ * Binds the Temporal namespace to one database, because the workers of two databases would take each other's workflow tasks.
+ *
+ * <p>The record is the memo of a workflow that no worker runs. Retention never removes an open workflow, so the record is written once,
+ * and again only if Temporal has lost it. Thread-safe.
  */
-final class NamespaceGuard implements AutoCloseable {
+public class NamespaceGuard {
+    static final String WORKFLOW_ID = "refund-fence-database";
+
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceGuard.class);
+    private static final String MEMO_KEY = "database";
+    private static final long TIMEOUT_SECONDS = 5;
+    private static final DataConverter JSON = DefaultDataConverter.STANDARD_INSTANCE;
 
-    /** A successful check lets this instance send refunds for this many check intervals, so three checks in a row may fail. */
-    static final int CHECKS_PER_LEASE = 4;
+    // Temporal leaves workflows with this attribute out of its lists, counts and batch operations.
+    private static final SearchAttributes HIDDEN_FROM_LISTS = SearchAttributes.newBuilder()
+            .putIndexedFields(
+                    "TemporalNamespaceDivision",
+                    JSON.toPayload("RefundFenceDatabase").orElseThrow().toBuilder()
+                            .putMetadata("type", ByteString.copyFromUtf8("Keyword"))
+                            .build())
+            .build();
 
-    private static final Set<Status.Code> ACCESS_DENIED_CODES =
-            Set.of(Status.Code.PERMISSION_DENIED, Status.Code.UNAUTHENTICATED);
-
-    private static final Set<State> STATES_OF_A_COPY = Set.of(State.UNADOPTED, State.SEAL_USED);
-
-    private final FailoverMonitor failoverMonitor;
+    private final WorkflowServiceStubs stubs;
     private final String namespace;
-    private final Set<String> providers;
-    private final Semaphore checkLock = new Semaphore(1);
+    private final Payload ourDatabase;
+    private volatile boolean isTemporalReachable = true;
 
-    NamespaceGuard(FailoverMonitor failoverMonitor, String namespace, Set<String> providers) {
-        this.failoverMonitor = failoverMonitor;
+    /** {@code database} identifies our database, and appears in error messages. */
+    NamespaceGuard(WorkflowServiceStubs stubs, String namespace, String database) {
+        this.stubs = stubs;
         this.namespace = namespace;
-        this.providers = Set.copyOf(providers);
+        this.ourDatabase = JSON.toPayload(database).orElseThrow();
+    }
+
+    /** Whether Temporal responded to the last check. Reads only memory. */
+    public boolean isTemporalReachable() {
+        return isTemporalReachable;
+    }
+
+    // At a fixed rate, because all fixed-delay tasks share one thread, which must not wait for Temporal.
+    @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
+    void haltIfNamespaceIsTaken() {
+        try {
+            bindNamespace();
+            isTemporalReachable = true;
+        } catch (StatusRuntimeException e) {
+            if (isTemporalReachable) {
+                LOG.warn("Temporal is unavailable, and refunds wait until it is back: {}", e.getMessage());
+            }
+            isTemporalReachable = false;
+        } catch (StartRefusedException taken) {
+            LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
+            // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
+            Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_UNUSABLE);
+        }
     }
 
     /**
-     * Records this database as the namespace's owner if it has none, and waits for as long as Temporal is slow or unreachable. If the
-     * database may have lost commits (after a restore or failover), checks up to {@link #CHECKS_PER_LEASE} more times, to see whether
-     * instances still write to the original server. If they do, this database is only a copy, and the start is refused.
+     * Records our database as the namespace's owner, unless it has one.
      *
-     * @throws StartRefusedException if another database owns the namespace, Temporal denies access, or the database takes no writes
+     * @throws StartRefusedException if another database is the owner
+     * @throws StatusRuntimeException if a request to Temporal fails
      */
-    void bindNamespaceOrRefuseStart(Duration checkEvery) throws InterruptedException {
-        for (int checks = 0;
-                STATES_OF_A_COPY.contains(checkAtStart(checkEvery)) && checks < CHECKS_PER_LEASE;
-                checks++) {
-            LOG.info("waiting to see whether instances run on another copy of this database");
-            Thread.sleep(checkEvery);
+    void bindNamespace() {
+        Payload owner = findOwner().orElseGet(this::writeRecordAndReadOwner);
+        if (!owner.getData().equals(ourDatabase.getData())) {
+            throw namespaceTaken(owner);
         }
     }
 
-    private State checkAtStart(Duration checkEvery) throws InterruptedException {
-        int databaseFailures = 0;
-        while (true) {
-            try {
-                return checkDatabaseAndPauseSendsIfUnsafe();
-            } catch (DatabaseFailedException | CommitUnknownException e) {
-                if (++databaseFailures == CHECKS_PER_LEASE) {
-                    throw StartRefusedException.serviceUnusable(
-                            "The database takes no heartbeat: " + e.getMessage(), e);
-                }
-            } catch (NamespaceBinding.UnavailableException e) {
-                if (ACCESS_DENIED_CODES.contains(Status.fromThrowable(e).getCode())) {
-                    throw StartRefusedException.serviceUnusable(
-                            "Temporal denies access to the record of which database uses namespace '" + namespace
-                                    + "': " + e.getMessage()
-                                    + "\nAllow this client to start, describe and terminate workflows there.",
-                            e);
-                }
-                LOG.warn("waiting for Temporal to say which database uses namespace {}: {}", namespace, e.getMessage());
-                Thread.sleep(checkEvery);
+    private Optional<Payload> findOwner() {
+        try {
+            WorkflowExecutionInfo record = describeRecord();
+            boolean isOpen = record.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING;
+            return isOpen ? Optional.of(ownerIn(record)) : Optional.empty();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.NOT_FOUND) {
+                return Optional.empty();
             }
+            throw e;
         }
     }
 
-    private State checkDatabaseAndPauseSendsIfUnsafe() {
-        State state;
+    private Payload writeRecordAndReadOwner() {
         try {
-            state = throwIfOtherDatabaseOwnsNamespace(failoverMonitor.check());
-        } catch (NamespaceBinding.UnavailableException unavailable) {
-            // Temporal is unreachable, but the check of the database itself may have found that commits could be lost.
-            pauseSendsIfCommitsMayBeLost();
-            throw unavailable;
-        }
-        pauseSendsIfCommitsMayBeLost();
-        return state;
-    }
-
-    // At a fixed rate, because Spring runs all fixed-delay tasks on one thread, which must not wait for Temporal.
-    @Scheduled(fixedRateString = "${refunds.db.check-every:5s}")
-    void haltIfNamespaceIsTaken() {
-        if (!checkLock.tryAcquire()) {
-            return;
-        }
-        try {
-            if (!recheckNamespaceNotTaken()) {
-                // A graceful shutdown would keep taking workflow tasks of the other database. A crash loses nothing.
-                Runtime.getRuntime().halt(StartRefusedException.EXIT_SERVICE_UNUSABLE);
+            startRecordWorkflow();
+            LOG.info("namespace {} now belongs to the database {}", namespace, text(ourDatabase));
+            return ourDatabase;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.ALREADY_EXISTS) {
+                throw e;
             }
-        } finally {
-            checkLock.release();
+            // Another instance was faster.
+            return ownerIn(describeRecord());
         }
     }
 
-    /** Runs one check, which may pause sends. Returns false only if another database is known to own the namespace. */
-    boolean recheckNamespaceNotTaken() {
+    private void startRecordWorkflow() {
+        var request = StartWorkflowExecutionRequest.newBuilder()
+                .setNamespace(namespace)
+                .setWorkflowId(WORKFLOW_ID)
+                .setWorkflowType(WorkflowType.newBuilder().setName("DatabaseRecordDoNotDelete"))
+                .setTaskQueue(TaskQueue.newBuilder().setName(WORKFLOW_ID))
+                .setMemo(Memo.newBuilder().putFields(MEMO_KEY, ourDatabase))
+                .setRequestId(UUID.randomUUID().toString());
         try {
-            checkDatabaseAndPauseSendsIfUnsafe();
-        } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn(
-                    "the database could not be checked against Temporal; sends stop if that lasts: {}", e.getMessage());
-        } catch (StartRefusedException taken) {
-            LOG.error("namespace_taken: this instance stops. {}", taken.getMessage());
-            return false;
-        }
-        return true;
-    }
-
-    /** Records that this instance has stopped. Spring calls this after stopping the workers and the web server. */
-    @Override
-    public void close() {
-        checkLock.acquireUninterruptibly();
-        try {
-            failoverMonitor.onShutdown();
-        } catch (NamespaceBinding.UnavailableException | DatabaseFailedException | CommitUnknownException e) {
-            LOG.warn("Temporal or the database was not told that this instance has stopped: {}", e.getMessage());
-        }
-    }
-
-    private void pauseSendsIfCommitsMayBeLost() {
-        StandstillCause obstacle = failoverMonitor.whyCannotSend();
-        if (obstacle != StandstillCause.DATABASE_NOT_ADOPTED && obstacle != StandstillCause.RESTORE_QUESTION_OPEN) {
-            return;
-        }
-        for (String provider : providers) {
-            if (failoverMonitor.pauseSendsIfDatabaseAwaitsOperator(provider)) {
-                LOG.error(
-                        "database_changed: {}, so sends to {} are paused; the command 'resume {}' says what to do",
-                        obstacle == StandstillCause.RESTORE_QUESTION_OPEN
-                                ? "the database may have been restored while nothing watched it"
-                                : "the database may have lost commits",
-                        provider,
-                        provider);
+            var unused = service()
+                    .startWorkflowExecution(
+                            request.setSearchAttributes(HIDDEN_FROM_LISTS).build());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.INVALID_ARGUMENT) {
+                throw e;
             }
+            // Temporal does not promise that clients may set that attribute.
+            var unused = service()
+                    .startWorkflowExecution(request.clearSearchAttributes().build());
         }
     }
 
-    private State throwIfOtherDatabaseOwnsNamespace(CheckResult found) {
-        String advice = switch (found.state()) {
-            case INTACT, SEALED, SEAL_USED, ON_ANOTHER_SERVER, RESTORE_SUSPECTED, UNADOPTED -> null;
-            case OTHER_TABLES ->
-                "Give this one a namespace of its own and set TEMPORAL_NAMESPACE."
-                        + "\nOnly if it replaces the other for good: stop the other's instances, then run"
-                        + "\n  temporal workflow delete --namespace " + namespace + " --workflow-id "
-                        + TemporalBindingStore.WORKFLOW_ID;
-            case SEAL_MISSING ->
-                "The other was sealed for a planned move, and this copy lacks the seal. Complete the copy, or point"
-                        + " REFUNDS_DB_URL at the other, and call the move off if that is still sealed."
-                        + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
-            case REPLACED ->
-                "This is an old primary: an operator has accepted the other after a failover or a move. Point REFUNDS_DB_URL at that one."
-                        + "\nOnly if the other is gone for good: mark this one as restored (docs/how-to/restore.md), and adopt it.";
-            case ORIGINAL_IN_USE ->
-                "Id and schema are the same, but instances are still writing to the other."
-                        + "\nAfter a failover, stop the old server or its instances first."
-                        + "\nAfter a planned move, point REFUNDS_DB_URL at the new server."
-                        + "\nIf this is a copy for tests, give it a namespace of its own and set TEMPORAL_NAMESPACE.";
-        };
-        if (advice == null) {
-            return found.state();
-        }
-        NamespaceBinding owner = found.owner();
-        throw StartRefusedException.serviceUnusable(
-                "Temporal's namespace '" + namespace + "' belongs to another database."
-                        + "\n  its database: "
-                        + (owner == null ? "not on record" : owner.database())
-                        + "\n  this one:     " + found.ours().database() + "\n" + advice,
-                null);
+    private WorkflowExecutionInfo describeRecord() {
+        return service()
+                .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
+                        .setNamespace(namespace)
+                        .setExecution(WorkflowExecution.newBuilder().setWorkflowId(WORKFLOW_ID))
+                        .build())
+                .getWorkflowExecutionInfo();
+    }
+
+    private WorkflowServiceBlockingStub service() {
+        return stubs.blockingStub().withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static Payload ownerIn(WorkflowExecutionInfo record) {
+        return record.getMemo().getFieldsOrDefault(MEMO_KEY, Payload.getDefaultInstance());
+    }
+
+    private static String text(Payload database) {
+        return database.getData().isEmpty() ? "unknown" : database.getData().toStringUtf8();
+    }
+
+    private StartRefusedException namespaceTaken(Payload owner) {
+        return StartRefusedException.serviceUnusable(
+                """
+                Temporal's namespace '%1$s' belongs to another database.
+                  its database: %2$s
+                  this one:     %3$s
+                Correct REFUNDS_DB_URL, or give this database its own namespace in TEMPORAL_NAMESPACE.
+                If this database replaces the other permanently, stop the other's instances, and run
+                  temporal workflow delete --namespace %1$s --workflow-id %4$s
+                If the namespace has completed refunds that this database lacks, it then starts in recovery mode \
+                (docs/how-to/restore.md).""".formatted(namespace, text(owner), text(ourDatabase), WORKFLOW_ID), null);
     }
 }

@@ -4,15 +4,15 @@ import dev.refundfence.activity.OutcomesActivityImpl;
 import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
-import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.StartRefusedException;
 import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.DatabaseId;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.workflow.OutcomesWorkflowImpl;
 import dev.refundfence.workflow.PaymentWorkflowImpl;
@@ -39,7 +39,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.context.annotation.Bean;
@@ -110,43 +109,24 @@ class TemporalConfiguration {
     }
 
     @Bean
-    FailoverMonitor failoverMonitor(Transactions transactions, WorkflowClient client, RefundsProperties properties) {
-        return new FailoverMonitor(
-                transactions,
-                new TemporalBindingStore(
-                        client.getWorkflowServiceStubs(),
-                        client.getOptions().getNamespace(),
-                        TemporalBindingStore.WORKFLOW_ID,
-                        // Time out each request to Temporal after half the time for which a successful check allows
-                        // sends, so that a hanging Temporal does not hold up the next check.
-                        properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE / 2)),
-                new FailoverMonitor.Settings(
-                        properties.db().checkEvery().multipliedBy(NamespaceGuard.CHECKS_PER_LEASE),
-                        properties.db().postFailoverWindow(),
-                        properties.db().maxHeartbeatGap(),
-                        properties.db().diskMayLag()));
-    }
-
-    @Bean
-    PlannedMove plannedMove(FailoverMonitor failoverMonitor) {
-        return new PlannedMove(failoverMonitor);
+    NamespaceGuard namespaceGuard(WorkflowClient client, Transactions transactions) {
+        return new NamespaceGuard(
+                client.getWorkflowServiceStubs(), client.getOptions().getNamespace(), DatabaseId.read(transactions));
     }
 
     /** Checks Temporal and the database. As a bean, this runs before the workers poll and the web server serves. */
     @Bean
-    NamespaceGuard namespaceGuard(
+    InitializingBean startupChecks(
             WorkflowClient client,
             TemporalCheck check,
-            FailoverMonitor failoverMonitor,
-            Providers providers,
-            RefundsProperties properties)
-            throws InterruptedException {
-        // Check Temporal first, because this check has the better message for an unreachable server.
-        check.prepareNamespaceOrRefuseStart();
-        var guard =
-                new NamespaceGuard(failoverMonitor, client.getOptions().getNamespace(), Set.copyOf(providers.names()));
-        guard.bindNamespaceOrRefuseStart(properties.db().checkEvery());
-        return guard;
+            NamespaceGuard guard,
+            DataLossDetector detector,
+            RecoveryMonitor monitor) {
+        return () -> {
+            // Check Temporal first, because this check has the better message for an unreachable server.
+            check.prepareNamespaceOrRefuseStart();
+            new StartupChecks(guard, new CompletedRefunds(client), detector, monitor).run();
+        };
     }
 
     /**

@@ -55,10 +55,7 @@ public record StackPlan(
                         folder,
                         StackPort.fromEnvironment(System.getenv()),
                         TemporalOptions.Storage.FILE_WITH_UI,
-                        // After a long downtime the application sends no refunds until an operator says whether the
-                        // database was restored. 0s turns that off: this stack moves no real money and may be down for
-                        // days.
-                        Map.of("REFUNDS_DB_MAX_HEARTBEAT_GAP", "0s"))
+                        Map.of())
                 .with(ProductionVariables.testSettingsIn(System.getenv()));
     }
 

@@ -6,8 +6,6 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.ProviderService;
-import dev.refundfence.app.operator.ResolutionBody;
-import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
@@ -17,8 +15,6 @@ import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.BacklogCounts.Backlog;
 import dev.refundfence.engine.report.BacklogCounts.HourlyCalls;
 import dev.refundfence.engine.report.PaymentQueries;
-import dev.refundfence.engine.review.WebhookGaps;
-import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,8 +47,6 @@ public class ProvidersPageController {
     private final ProviderService service;
     private final BacklogCounts backlog;
     private final LowBalances lowBalances;
-    private final WebhookGaps webhookGaps;
-    private final ReviewService reviews;
     private final PaymentQueries payments;
 
     ProvidersPageController(
@@ -61,11 +55,8 @@ public class ProvidersPageController {
             ProviderService service,
             BacklogCounts backlog,
             LowBalances lowBalances,
-            WebhookGaps webhookGaps,
-            ReviewService reviews,
             PaymentQueries payments) {
-        this.webhookGaps = webhookGaps;
-        this.reviews = reviews;
+
         this.providers = providers;
         this.controls = controls;
         this.service = service;
@@ -117,8 +108,7 @@ public class ProvidersPageController {
         model.addAttribute("sample", BacklogCounts.SAMPLED_CALLS);
         model.addAttribute("silentDays", SILENT_DISPUTE_AGE.toDays());
         model.addAttribute("most", BacklogCounts.MAX_COUNTED_JOBS);
-        model.addAttribute("question", service.restoreQuestion());
-        model.addAttribute("gaps", webhookGaps.listOpen());
+
         return "providers";
     }
 
@@ -172,21 +162,6 @@ public class ProvidersPageController {
                 redirect);
     }
 
-    /**
-     * If all instances were down for long, the database could have been restored from a backup unnoticed. No refund is then sent until an
-     * operator confirms here that it was not restored after {@code since}.
-     */
-    @PostMapping("/desk/providers/not-restored")
-    @PreAuthorize("hasRole('APPROVER')")
-    String confirmNotRestored(
-            @RequestParam Instant since, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirectToProviders(
-                message("restore.answered"),
-                () -> service.confirmNotRestored(since, reason, user.name()),
-                user,
-                redirect);
-    }
-
     @PostMapping("/desk/providers/topped-up")
     @PreAuthorize("hasRole('APPROVER')")
     String reportTopUp(
@@ -196,40 +171,6 @@ public class ProvidersPageController {
                 () -> service.reportTopUp(provider, reason, user.name()),
                 user,
                 redirect);
-    }
-
-    /** Proposes to accept a gap: a period whose webhooks a database failover may have lost. A second operator must approve. */
-    @PostMapping("/desk/providers/gap/accept")
-    @PreAuthorize("hasRole('REVIEWER')")
-    String proposeToAcceptGap(
-            @RequestParam String provider,
-            @RequestParam long version,
-            @RequestParam String evidence,
-            @RequestParam String reason,
-            CurrentUser user,
-            RedirectAttributes redirect) {
-        Runnable propose = () -> {
-            var grounds = new Proposal.Justification(
-                    ResolutionBody.requireText("evidence", evidence), ResolutionBody.requireText("reason", reason));
-            ReviewService.outcomeOrThrow(webhookGaps.propose(provider, version, grounds, user.name()));
-        };
-        return runAndRedirectToProviders(message("gap.now_proposed"), propose, user, redirect);
-    }
-
-    @PostMapping("/desk/providers/gap/approve")
-    @PreAuthorize("hasRole('APPROVER')")
-    String approveGap(
-            @RequestParam long id, @RequestParam String effect, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirectToProviders(
-                message("gap.now_accepted"), () -> reviews.approve(id, effect, user.name()), user, redirect);
-    }
-
-    @PostMapping("/desk/providers/gap/reject")
-    @PreAuthorize("hasAnyRole('REVIEWER', 'APPROVER')")
-    String rejectGap(
-            @RequestParam long id, @RequestParam String reason, CurrentUser user, RedirectAttributes redirect) {
-        return runAndRedirectToProviders(
-                message("gap.now_rejected"), () -> reviews.reject(id, reason, user.name()), user, redirect);
     }
 
     public static String runAndRedirectToProviders(

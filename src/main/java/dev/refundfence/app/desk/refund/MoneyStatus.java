@@ -117,13 +117,12 @@ public enum MoneyStatus implements LowerCaseEnum {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.
-        if (view.waitsForTopUp() && !view.mayHaveLostSend()) {
+        if (view.waitsForTopUp()) {
             return unlessMaybePaidOtherwise(view, AWAITING_FUNDS);
         }
         // Example: Adyen has received 30.00, and then refused them for the dispute. That send has paid nothing.
         if (HoldReason.DISPUTED.word().equals(view.details().hold())
                 && view.refusal() != null
-                && !view.mayHaveLostSend()
                 && !view.hasUnreversedOutflow(OutflowKind.REFUND)) {
             return DISPUTED;
         }
@@ -137,7 +136,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.mayBePaid() && !view.isRefusedUntilCapture()) {
             return view.isInReview() ? IN_REVIEW_UNKNOWN : OUTCOME_UNKNOWN;
         }
-        if (view.details().cancelRequested() || view.batchState() == BatchState.CANCELLED) {
+        if (view.batchState() == BatchState.CANCELLED) {
             return CANCELLING;
         }
         return unlessMaybePaidOtherwise(view, view.isInReview() ? IN_REVIEW_UNPAID : ofUnsent(view));
@@ -149,7 +148,6 @@ public enum MoneyStatus implements LowerCaseEnum {
             return switch (LowerCaseEnum.parse(HoldReason.class, hold)) {
                 case APPROVAL -> AWAITING_APPROVAL;
                 case DISPUTED -> DISPUTED;
-                case WEBHOOK_GAP -> DELAYED;
             };
         }
         if (view.isPaused() || view.batchState() == BatchState.PAUSED) {

@@ -50,7 +50,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
     public static List<Resolution> answersTo(ReviewReason reason) {
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
-            case OUTCOME_UNKNOWN -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
+            case OUTCOME_UNKNOWN, DATA_LOSS -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case DECLINED_AFTER_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP ->
                 List.of(CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
@@ -64,7 +64,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
                     SELLER_DISCONNECTED,
                     REFUSED_FOR_NOW,
                     REFUSAL_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
-            case LOST_COMMITS -> List.of(SEND_AGAIN, ALREADY_PAID, BOTH_OWED, CONFIRM_NOTHING_MOVED);
+
             case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
             case REFUNDED_OUTSIDE -> List.of(ALREADY_PAID, BOTH_OWED);

@@ -46,7 +46,6 @@ import org.jspecify.annotations.Nullable;
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
  * @param queuePlace its place in the queue; null unless it is queued for its send
- * @param mayHaveLostSend whether it is open and may have been sent without a record, because the database has lost its last commits
  * @param otherRefunds one event for each of the payment's other refunds that is paid or open
  * @param events the refund's timeline, oldest first
  */
@@ -58,7 +57,7 @@ public record RefundViewModel(
         boolean isPaused,
         @Nullable BatchState batchState,
         @Nullable QueuePosition queuePlace,
-        boolean mayHaveLostSend,
+
         List<Event> otherRefunds,
         List<Event> events) {
 
@@ -125,7 +124,6 @@ public record RefundViewModel(
                 && refund.batchId() == null
                 && RefundState.of(refund.state()) == RefundState.READY
                 && refund.firstSentAt() == null
-                && !details.cancelRequested()
                 && (inboxItem == null || !Reviews.HELD_APPROVAL.equals(inboxItem.reason()));
     }
 
@@ -341,10 +339,9 @@ public record RefundViewModel(
 
     /** False only if it is certain that the provider has carried out no send, and has reported no refund. */
     boolean mayBePaid() {
-        return mayHaveLostSend
-                || hasUnreversedOutflow(OutflowKind.REFUND)
+        return hasUnreversedOutflow(OutflowKind.REFUND)
                 || (!isInReview() && refund().nextAction().equals(NextAction.RECONCILE.word()))
-                || isInReviewFor(ReviewReason.LOST_COMMITS, ReviewReason.OUTCOME_UNKNOWN)
+                || isInReviewFor(ReviewReason.DATA_LOSS, ReviewReason.OUTCOME_UNKNOWN)
                 || sends().anyMatch(send -> !"not_sent".equals(send.outcome()) && !"declined".equals(send.outcome()))
                 || details.evidence().stream()
                         .anyMatch(seen -> seen.outcome().matches("succeeded|pending|mismatch|ambiguous"));
@@ -355,7 +352,6 @@ public record RefundViewModel(
         return state() == RefundState.READY
                 && StopReason.NOT_CAPTURED.word().equals(details.stopReason())
                 && refusal() != null
-                && !mayHaveLostSend
                 && !hasUnreversedOutflow(OutflowKind.REFUND);
     }
 

@@ -23,7 +23,6 @@ import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.http.ProblemException;
-import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,7 +83,7 @@ public final class RefundViewModels {
                 refunds.refundsPaidOrStillPayable(
                         key.caller(), refund.paymentId(), refund.amountMinor(), MAX_OTHER_REFUNDS),
                 user);
-        boolean mayHaveLostSend = !RefundState.of(refund.state()).isClosed() && refunds.mayHaveLostSend(key);
+
         return new RefundViewModel(
                 details,
                 reviewState,
@@ -96,7 +95,6 @@ public final class RefundViewModels {
                         .map(Batch::state)
                         .orElse(null),
                 queuePositions.find(refund),
-                mayHaveLostSend,
                 others,
                 Timeline.of(details, reviewState, background, others, user));
     }

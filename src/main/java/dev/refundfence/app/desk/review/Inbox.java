@@ -4,6 +4,7 @@ import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
@@ -12,11 +13,11 @@ import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.report.WorkList.Total;
 import dev.refundfence.engine.review.Reviews.OpenReview;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.engine.settlement.OpenDifferences;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,16 +39,10 @@ class Inbox {
     private static final int MAX_FILES = 50;
     private static final String PROVIDERS_PATH = "/desk/providers";
 
-    /** The causes of a standstill that only a person can end. A pause and a webhook gap are entries even while no refund is due. */
-    private static final Set<StandstillCause> ENDED_BY_A_PERSON = Set.of(
-            StandstillCause.RESTORE_QUESTION_OPEN,
-            StandstillCause.DATABASE_NOT_ADOPTED,
-            StandstillCause.NOT_CONFIGURED);
-
     private final WorkList workList;
     private final Batches batches;
     private final BacklogCounts backlog;
-    private final WebhookGaps webhookGaps;
+    private final RecoveryMonitor recovery;
     private final OpenDifferences differences;
     private final StandstillMonitor standstills;
     private final Set<String> providers;
@@ -56,7 +51,7 @@ class Inbox {
             WorkList workList,
             Batches batches,
             BacklogCounts backlog,
-            WebhookGaps webhookGaps,
+            RecoveryMonitor recovery,
             StandstillMonitor standstills,
             RefundsProperties properties) {
         this.standstills = standstills;
@@ -64,7 +59,7 @@ class Inbox {
         this.workList = workList;
         this.batches = batches;
         this.backlog = backlog;
-        this.webhookGaps = webhookGaps;
+        this.recovery = recovery;
         this.differences = new OpenDifferences(workList.transactions());
     }
 
@@ -112,16 +107,20 @@ class Inbox {
         if (VisibleCallers.current() != null) {
             return new Summary(workList.totals(), tasks, List.of());
         }
+        Recovery.Status recoveryStatus = recovery.lastStatus();
+        if (recoveryStatus.isOn()) {
+            tasks.add(recoveryMode(recoveryStatus.changedAt()));
+        }
         BacklogCounts.Alerts alerts = backlog.alerts();
         new TreeMap<>(alerts.paused()).forEach((provider, isPaused) -> {
             if (isPaused) {
                 tasks.add(paused(provider));
             }
         });
-        webhookGaps.listOpen().forEach(gap -> tasks.add(missingWebhooks(gap)));
-        standstills.byCause().keySet().stream()
-                .filter(ENDED_BY_A_PERSON::contains)
-                .forEach(cause -> tasks.add(standstill(cause)));
+        // Only a person can end this standstill. Pauses and recovery mode are entries even while no refund is due.
+        if (standstills.byCause().containsKey(StandstillCause.NOT_CONFIGURED)) {
+            tasks.add(standstill(StandstillCause.NOT_CONFIGURED));
+        }
         standstills.stuckBatches().forEach(batch -> tasks.add(stuckBatch(batch)));
         newestFilesWithDifferences().forEach(file -> tasks.add(openDifferences(file)));
         if (alerts.orphans() > 0) {
@@ -223,6 +222,18 @@ class Inbox {
                 null);
     }
 
+    private static Task recoveryMode(@Nullable Instant since) {
+        return new Task(
+                "recovery mode " + since,
+                1,
+                "decide",
+                message("recovery.on"),
+                message("standstill_step.recovery_mode"),
+                "/desk/recovery",
+                null,
+                since);
+    }
+
     private static Task standstill(StandstillCause cause) {
         return new Task(
                 "standstill " + cause.word(),
@@ -245,19 +256,6 @@ class Inbox {
                 "/desk/batch?id=" + id,
                 null,
                 null);
-    }
-
-    private static Task missingWebhooks(WebhookGaps.Gap gap) {
-        WebhookGaps.WaitingProposal proposal = gap.proposal();
-        return new Task(
-                "gap " + gap.provider() + " " + gap.version() + " " + (proposal == null ? 0 : proposal.id()),
-                1,
-                proposal == null ? "decide" : "approve",
-                message("gap.title", Labels.provider(gap.provider())),
-                message("inbox.gap_hint"),
-                PROVIDERS_PATH,
-                proposal == null ? null : proposal.proposedBy(),
-                gap.until());
     }
 
     private static Task openDifferences(OpenDifferences.FileWithDifferences file) {

@@ -5,6 +5,7 @@ import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.RecoveryService;
 import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -51,7 +52,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Authentication for {@code /operator/v1}. Each handler names the roles that it needs. */
 @Configuration(proxyBeanMethods = false)
-@Import({ProviderService.class, WebConfiguration.class})
+@Import({ProviderService.class, RecoveryService.class, WebConfiguration.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Override

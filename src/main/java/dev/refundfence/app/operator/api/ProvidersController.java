@@ -5,7 +5,6 @@ import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ProviderService;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
-import dev.refundfence.engine.failover.FailoverMonitor.RestoreQuestion;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.provider.ProviderGateway;
 import java.time.Instant;
@@ -35,8 +34,7 @@ class ProvidersController {
 
     /**
      * A provider's controls. {@code account} comes from this instance's configuration; null if the provider is no longer configured.
-     * {@code heartbeatGapFrom} is the start of a gap in the database's heartbeats, after which sends wait until an approver says whether
-     * the database was restored from a backup; null if there is none. {@code changedBy} and {@code changedAt} say who last paused or
+     * {@code changedBy} and {@code changedAt} say who last paused or
      * resumed sends, or else who set the first rate limit, and when. {@code loweredRequestsPerSecond} is the rate that applies while the
      * provider's 429s keep it below the limit; else null. {@code breakerOpenedAt} is since when first sends wait because several in a row
      * got no answer; null if they do not.
@@ -49,7 +47,7 @@ class ProvidersController {
             @Nullable Double loweredRequestsPerSecond,
             @Nullable Instant breakerOpenedAt,
             @Nullable String account,
-            @Nullable Instant heartbeatGapFrom,
+
             @Nullable String changedBy,
             @Nullable Instant changedAt) {}
 
@@ -84,7 +82,7 @@ class ProvidersController {
 
     private ControlsResponse response(ProviderControl now) {
         ProviderGateway gateway = providers.find(now.provider());
-        RestoreQuestion question = service.restoreQuestion();
+
         return new ControlsResponse(
                 now.provider(),
                 now.sendsPaused(),
@@ -93,7 +91,6 @@ class ProvidersController {
                 providers.loweredRequestsPerSecond(now),
                 now.breakerOpenedAt(),
                 gateway == null ? null : gateway.account(),
-                question == null ? null : question.since(),
                 now.changedBy(),
                 now.changedAt());
     }

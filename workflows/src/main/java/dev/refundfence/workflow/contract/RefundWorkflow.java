@@ -33,6 +33,7 @@ public interface RefundWorkflow {
 
     /**
      * Cancels the refund unless sending it to the provider has begun, exactly as the HTTP API does. May be sent as update-with-start.
+     * In recovery mode the update waits, and is applied when that ends.
      *
      * @param signature see {@link RequestSigner#signCancel}; null if unsigned
      * @param operationKey the refund's key; null means that of the run's input
