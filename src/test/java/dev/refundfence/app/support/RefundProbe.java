@@ -169,20 +169,6 @@ public final class RefundProbe implements AutoCloseable {
                 .forEach(this::loseHolder);
     }
 
-    /** Whether an instance has recorded its database in Temporal. False while Temporal is away. */
-    public boolean databaseIsRecorded() {
-        try {
-            return stubs.blockingStub()
-                    .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
-                            .setNamespace(workflows.getOptions().getNamespace())
-                            .setExecution(WorkflowExecution.newBuilder()
-                                    .setWorkflowId(TemporalServer.DATABASE_BINDING_WORKFLOW_ID))
-                            .build())
-                    .hasWorkflowExecutionInfo();
-        } catch (StatusRuntimeException missingOrAway) {
-            return false;
-        }
-    }
 
     /** Kills all of the application's database connections, as a network failure would. */
     public void cutConnections() {

@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A MySQL server that can replicate, be killed and be restored, for tests of failovers. Not thread-safe. */
+/** A MySQL server that can replicate and be killed, for tests of failovers and restores. Not thread-safe. */
 public final class MysqlNode implements AutoCloseable {
     /** The name of the server's administrator, who has all privileges. */
     public static final String USER = "node_admin";
@@ -53,14 +53,11 @@ public final class MysqlNode implements AutoCloseable {
     public MysqlNode copy() {
         MysqlNode copy = new MysqlNode(mysqld, password);
         Folders.copyDataFolder(data(), copy.data());
-        copy.resetServerUuid();
+        // Without this file, the copy generates its own server_uuid.
+        Folders.delete(copy.data().resolve("auto.cnf"));
         return copy;
     }
 
-    /** Makes the server generate a new {@code server_uuid} at its next start. */
-    public void resetServerUuid() {
-        Folders.delete(data().resolve("auto.cnf"));
-    }
 
     public void setExtraOptions(List<String> mysqldOptions) {
         extraOptions = List.copyOf(mysqldOptions);
@@ -91,17 +88,6 @@ public final class MysqlNode implements AutoCloseable {
         return command;
     }
 
-    /** Kills the server and copies its data folder. The returned action kills it again and restores that copy. */
-    public Runnable killAndBackUp() {
-        close();
-        Path backup = Folders.createTemporary("refunds-backup").resolve("data");
-        Folders.copyDataFolder(data(), backup);
-        return () -> {
-            close();
-            Folders.delete(data());
-            Folders.copyDataFolder(backup, data());
-        };
-    }
 
     /** Creates a schema with its users. Its URL has the port of a {@link Router}, which must currently forward to this server. */
     public SchemaAccess createSchema(String name, int routerPort) {

@@ -1,0 +1,150 @@
+package dev.refundfence.app.recovery;
+
+import static dev.refundfence.app.recovery.Installation.PARTIAL;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.TemporalServer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Events in which the database loses nothing, so they need no person. The tests share one installation, and their counts add up. */
+@Tag("service")
+@Tag("long")
+@Tag("recovery")
+class NoDataLossIT {
+    // Temporal leaves a workflow with this search attribute out of every query that does not name it.
+    private static final String INCLUDING_HIDDEN =
+            "(TemporalNamespaceDivision IS NULL OR TemporalNamespaceDivision IS NOT NULL)";
+
+    private static Servers servers;
+    private static Installation installation;
+    private static Instance instance;
+
+    @BeforeAll
+    static void start() throws IOException {
+        servers = new Servers();
+        installation =
+                new Installation(servers.first, servers.temporal().address(), Map.of("REFUNDS_DB_CHECK_EVERY", "1s"));
+        instance = installation.stack.application();
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        if (installation != null) {
+            installation.close();
+        }
+        if (servers != null) {
+            servers.close();
+        }
+    }
+
+    /** Gives the startup check a completed workflow to compare. */
+    @BeforeEach
+    void payRefunds() {
+        installation.awaitSucceeded(installation.requestAtEachProvider(PARTIAL));
+    }
+
+    @Test
+    void sends_resume_after_a_week_with_everything_off() {
+        servers.temporal().kill();
+        installation.requestAtEachProvider(PARTIAL);
+        instance.stop();
+        moveAllStoredTimesBackOneWeek();
+        servers.first.close();
+        installation.stripe.forgetIdempotencyKeys();
+        installation.adyen.forgetIdempotencyKeys();
+
+        servers.first.start();
+        servers.temporal().restart();
+        instance.start();
+
+        installation.requestAtEachProvider(PARTIAL);
+        installation.assertAllPaidOnceWithoutReview("a week with everything off");
+    }
+
+    private static void moveAllStoredTimesBackOneWeek() {
+        String updates = servers.first.executeSql("SET group_concat_max_len = 100000", """
+                SELECT GROUP_CONCAT(statement SEPARATOR ';') FROM (
+                    SELECT CONCAT('UPDATE refunds.', table_name, ' SET ',
+                        GROUP_CONCAT(CONCAT(column_name, ' = ', column_name, ' - INTERVAL 7 DAY'))) AS statement
+                    FROM information_schema.columns
+                    WHERE table_schema = 'refunds' AND data_type = 'datetime' AND generation_expression = ''
+                    GROUP BY table_name) AS tables_with_times""");
+        servers.first.executeSql(updates.split(";", -1));
+    }
+
+    @Test
+    void sends_resume_after_a_restart_while_temporal_is_down() {
+        servers.temporal().kill();
+        installation.requestAtEachProvider(PARTIAL);
+        installation.awaitChecks(40);
+        instance.stop();
+        assertThatThrownBy(instance::start).hasMessageContaining("Temporal");
+
+        servers.temporal().restart();
+        instance.start();
+
+        installation.assertAllPaidOnceWithoutReview("a restart while Temporal is down");
+    }
+
+    @Test
+    void sends_resume_after_temporal_loses_its_data() {
+        try (var load = new Load(installation, List.of(installation.client))) {
+            load.awaitMoreSends(10);
+            servers.loseTemporalData();
+            load.awaitMoreSends(10);
+        }
+        installation.assertAllPaidOnceWithoutReview("Temporal loses its data under load");
+        awaitNamespaceRecord();
+
+        instance.stop();
+        servers.loseTemporalData();
+        instance.start();
+
+        installation.requestAtEachProvider(PARTIAL);
+        installation.assertAllPaidOnceWithoutReview("Temporal loses its data during a restart");
+    }
+
+    @Test
+    void second_database_on_the_same_namespace_does_not_start() {
+        SchemaAccess staging = servers.first.createSchema("staging", installation.router.port());
+        staging.migrate(DatabaseStartup::migrate);
+        Instance other = installation.stack.addApplication(Map.of(
+                "REFUNDS_DB_URL", staging.url(),
+                "REFUNDS_DB_USER", staging.user(),
+                "REFUNDS_DB_PASSWORD", staging.password()));
+
+        assertThatThrownBy(other::start).hasMessageContaining("TEMPORAL_NAMESPACE");
+
+        installation.requestAtEachProvider(PARTIAL);
+        installation.assertAllPaidOnceWithoutReview("a second database");
+    }
+
+    @Test
+    void idle_instance_starts_no_workflow() {
+        awaitNamespaceRecord();
+        installation.await("the end of all runs", () -> servers.countWorkflows("ExecutionStatus = 'Running'") == 0);
+        long before = servers.countWorkflows(INCLUDING_HIDDEN);
+
+        installation.awaitChecks(30);
+
+        long after = servers.countWorkflows(INCLUDING_HIDDEN);
+        System.out.printf("recovery: idle: %d workflows before 30 checks, %d after%n", before, after);
+        assertThat(after).isEqualTo(before);
+    }
+
+    private static void awaitNamespaceRecord() {
+        String record = INCLUDING_HIDDEN + " AND WorkflowId = '" + TemporalServer.DATABASE_BINDING_WORKFLOW_ID + "'";
+        installation.await("the namespace's record of its database", () -> servers.countWorkflows(record) > 0);
+    }
+}
