@@ -8,7 +8,7 @@ tests:
     input_series:
       - {series: 'up{job="refunds",instance="a"}', values: '0x600'}
       - {series: 'refund_database_up{instance="a"}', values: '0x600'}
-      - {series: 'refund_database_sealed{instance="a"}', values: '1x600'}
+      - {series: 'refund_recovery_mode{instance="a"}', values: '1x600'}
       - {series: 'refund_standstill{instance="a",provider="stripe",cause="unknown"}', values: '1x600'}
       - {series: 'refund_oldest_open_age_seconds{instance="a",provider="ledger"}', values: '4000x600'}
       - {series: 'refund_provider_calls_seconds_count{instance="a",provider="ledger",kind="send",outcome="unknown"}', values: '0+10x600'}
@@ -88,13 +88,13 @@ tests:
       - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller"})', eval_time: 5m, exp_samples: []}
       - {expr: 'count(ALERTS{alertname="RefundWaitsForSeller",severity="ticket"})', eval_time: 15m, exp_samples: [{labels: '{}', value: 1}]}
 
-  # A seal is forgotten while no refund waits.
+  # Recovery mode is on while no refund waits.
   - interval: 15s
     input_series:
-      - {series: 'refund_database_sealed{instance="a"}', values: '1x100'}
+      - {series: 'refund_recovery_mode{instance="a"}', values: '1x100'}
     promql_expr_test:
-      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 14m, exp_samples: []}
-      - {expr: 'count(ALERTS{alertstate="firing",severity="page"})', eval_time: 16m, exp_samples: [{labels: '{}', value: 1}]}
+      - {expr: 'count(ALERTS{alertstate="firing"})', eval_time: 30s, exp_samples: []}
+      - {expr: 'count(ALERTS{alertstate="firing",severity="page"})', eval_time: 2m, exp_samples: [{labels: '{}', value: 1}]}
 
   # A worker died, some money came back yesterday, a case was closed and a transfer was approved.
   - interval: 15s

@@ -206,7 +206,7 @@ class RealCasesIT {
                         .describe()
                         .getWorkflowExecutionInfo()
                         .getMemo()
-                        .getFieldsOrThrow("owner")
+                        .getFieldsOrThrow("database")
                         .getData()
                         .toStringUtf8())
                 .contains(owner().sql("SELECT CONCAT(DATABASE(), ' (id ', id, ')') FROM database_id")

@@ -36,8 +36,7 @@ class MainTest {
                 "pause",
                 "resume",
                 "rate-limit",
-                "webhook-gap",
-                "database",
+                "recovery",
                 "restart-workflow",
                 "verify",
                 "erase",
@@ -59,9 +58,9 @@ class MainTest {
     void verify_names_each_difference_and_fails_only_if_there_is_one() {
         var differences = List.of(new Inconsistency("reserved_minor", "payment shop/p", 15, 1));
 
-        assertThat(new Verify().printFindings(new Verify.Findings(List.of(), 3, List.of()), new PrintWriter(out)))
+        assertThat(new Verify().printFindings(new Verify.Findings(List.of(), 3), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.SUCCESS);
-        assertThat(new Verify().printFindings(new Verify.Findings(differences, 0, List.of()), new PrintWriter(out)))
+        assertThat(new Verify().printFindings(new Verify.Findings(differences, 0), new PrintWriter(out)))
                 .isEqualTo(ExitStatus.FAILURE);
         assertThat(out.toString())
                 .contains(

@@ -33,7 +33,6 @@ class ArchitectureTest {
             "types",
             "schema",
             "db",
-            "trust",
             "books",
             "fence",
             "dispatch",
@@ -43,14 +42,13 @@ class ArchitectureTest {
             "review",
             "batch",
             "settlement",
-            "failover",
+            "recovery",
             "report",
             "login");
 
     /** Public only so that the engine's other features can use them. */
     private static final List<String> ENGINE_INTERNALS = List.of(
             "db.DatabaseClock",
-            "trust.LostCommits",
             "books.PaymentTables",
             "books.DisputeReports",
             "books.Disputes",

@@ -19,6 +19,7 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.RecoveryCause;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
@@ -105,6 +106,7 @@ class BundlesTest {
         assertHasMessages(DifferenceKind.values(), "difference.", "explanation.");
         assertHasMessages(OperatorActions.Kind.values(), "action.");
         assertHasMessages(StandstillCause.values(), "standstill.", "standstill_step.");
+        assertHasMessages(RecoveryCause.values(), "recovery_cause.");
         assertHasMessages(BatchPauseReason.values(), "batch_step.");
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(LineVerdict.values(), "verdict.");

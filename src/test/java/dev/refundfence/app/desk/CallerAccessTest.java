@@ -103,6 +103,7 @@ class CallerAccessTest {
             "GET /desk/new-refund/provider",
             "GET /desk/batches/new",
             "GET /operator/v1/api-docs",
+            "GET /operator/v1/recovery",
             "GET /desk/login",
             "POST /desk/login/language");
 

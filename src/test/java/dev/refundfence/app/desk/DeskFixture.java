@@ -3,6 +3,7 @@ package dev.refundfence.app.desk;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.metrics.StandstillMonitor;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.startup.DatabaseProblems;
 import dev.refundfence.core.Money;
@@ -18,8 +19,6 @@ import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.Cancellations;
@@ -27,6 +26,7 @@ import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.login.SsoAccounts;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.AuditLog;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
@@ -37,7 +37,6 @@ import dev.refundfence.engine.report.Standstills;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -144,10 +143,12 @@ public final class DeskFixture implements AutoCloseable {
                 RequestPools.class,
                 () -> new RequestPools(transactions, StatementCounter.counting(store.login()), Duration.ofSeconds(6)));
         beans.registerBean(PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(365)));
-        beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, StoreFixture.STAFF));
+
         beans.registerBean(WorkflowClient.class, DeskFixture::unreachableTemporal);
-        beans.registerBean(FailoverMonitor.class, () -> store.watch());
-        beans.registerBean(PlannedMove.class);
+        Recovery recovery = store.recovery();
+        beans.registerBean(Recovery.class, () -> recovery);
+        beans.registerBean(
+                "recoveryMonitor", RecoveryMonitor.class, () -> new RecoveryMonitor(recovery.detector(), recovery));
         beans.registerBean(RefundSearch.class, () -> new RefundSearch(transactions, List.of("email")));
         List.of(
                         Reviews.class,

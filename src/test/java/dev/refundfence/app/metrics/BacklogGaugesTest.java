@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Origin;
-import dev.refundfence.engine.db.Transactions.CheckedServer;
 import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -28,7 +28,8 @@ class BacklogGaugesTest {
     private static final Origin LEDGER = Reports.webhooks("ledger", "default", false);
 
     private final RefundScene scene = new RefundScene();
-    private final BacklogGauges gauges = new BacklogGauges(scene.transactions, scene.registry);
+    private final BacklogGauges gauges =
+            new BacklogGauges(new BacklogCounts(scene.transactions)::read, () -> false, scene.registry);
 
     /** {@code tags}: alternating names and values. */
     private double value(String name, String... tags) {
@@ -80,21 +81,6 @@ class BacklogGaugesTest {
         assertThat(scene.registry.get("refund.jobs.open").tag("state", "ready").gauge())
                 .isSameAs(ready);
         assertThat(ready.value()).isEqualTo(2);
-    }
-
-    @Test
-    void a_seal_and_a_possible_copy_show_although_no_refund_waits() {
-        assertThat(value("refund.database.sealed")).isZero();
-
-        scene.transactions.setSealInForce(true);
-        assertThat(value("refund.database.sealed")).isOne();
-
-        scene.transactions.setSealInForce(false);
-        scene.transactions.setCheckedServer(new CheckedServer("copy", null, true));
-        assertThat(value("refund.database.sealed")).isOne();
-
-        scene.transactions.allowCommitsOn("copy");
-        assertThat(value("refund.database.sealed")).isZero();
     }
 
     @Test

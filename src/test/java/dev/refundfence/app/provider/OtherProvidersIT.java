@@ -268,7 +268,7 @@ class OtherProvidersIT {
     }
 
     @Test
-    void at_adyen_a_reversal_under_a_key_that_a_failover_has_lost_stops_the_payment() throws InterruptedException {
+    void at_adyen_a_reversal_under_a_key_that_a_restore_has_lost_stops_the_payment() throws InterruptedException {
         Scene scene = Scene.at("adyen", "lost-key");
         String key = ProviderKey.derive(new RefundKey(new Caller(CALLER), new OperationKey(scene.name)), 52)
                 .value();

@@ -2,10 +2,8 @@ package dev.refundfence.app.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.LostCommits;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.client.Acceptance;
@@ -38,7 +36,6 @@ class StripeIT {
     private static Stack stack;
     private static String caller;
     private static Shop shop;
-    private static LostCommits lost;
 
     @BeforeAll
     static void start() {
@@ -46,7 +43,6 @@ class StripeIT {
         stack = SharedStack.STACK;
         caller = stack.caller().caller();
         shop = Shop.at(stack, caller);
-        lost = new LostCommits(stack.applicationSchema());
     }
 
     @AfterAll
@@ -56,7 +52,7 @@ class StripeIT {
 
     @AfterEach
     void our_books_never_contradict_themselves() {
-        lost.endDoubt();
+
         assertThat(shop.differences()).isEmpty();
     }
 
@@ -136,27 +132,6 @@ class StripeIT {
         asks("reread");
 
         assertThat(end("reread")).isEqualTo(PAID_ONCE);
-    }
-
-    /** The payment would cover a second refund, and the forgotten key would not prevent one. */
-    @Test
-    void a_refund_that_the_database_lost_is_found_when_its_caller_asks_again() {
-        takes("lost", 3 * AMOUNT);
-        asks("lost");
-        assertThat(end("lost")).isEqualTo(PAID_ONCE);
-        lost.deleteRefund(caller, "lost");
-        stripe.forgetIdempotencyKeys();
-        lost.adopt();
-
-        // Over HTTP, because through Temporal the caller would get the remembered result.
-        IntakeClient client =
-                new IntakeClient(stack.applicationUrl(), caller, stack.caller().secret());
-        assertThat(client.post("/v1/refunds", "lost", IntakeClient.refundBody("pay-lost", AMOUNT, "EUR"))
-                        .status())
-                .isEqualTo(201);
-
-        assertThat(end("lost")).isEqualTo(PAID_ONCE);
-        assertThat(shop.attempts("lost")).endsWith("reconcile succeeded");
     }
 
     @Test

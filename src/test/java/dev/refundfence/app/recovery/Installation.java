@@ -106,7 +106,6 @@ final class Installation implements AutoCloseable {
         }
     }
 
-
     FakeProvider fake(String provider) {
         return provider.equals("adyen") ? adyen : stripe;
     }
@@ -117,7 +116,9 @@ final class Installation implements AutoCloseable {
 
     RefundClient clientOf(Instance instance) {
         return new HttpRefundClient(
-                URI.create(instance.url()), stack.caller().caller(), stack.caller().secret());
+                URI.create(instance.url()),
+                stack.caller().caller(),
+                stack.caller().secret());
     }
 
     MysqlNode primary() {

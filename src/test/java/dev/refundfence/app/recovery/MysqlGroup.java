@@ -12,8 +12,7 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     static final String GRANT = "GRANT SELECT ON performance_schema.replication_group_member_stats TO refunds_app";
 
     static MysqlGroup start() {
-        MysqlNode first =
-                MysqlNode.initialise(Servers.PROGRESS).orElseGet(() -> abort("there is no mysqld"));
+        MysqlNode first = MysqlNode.initialise(Servers.PROGRESS).orElseGet(() -> abort("there is no mysqld"));
         List<MysqlNode> members = List.of(first, first.copy(), first.copy());
         List<String> addresses = members.stream()
                 .map(member -> "127.0.0.1:" + Ports.reserveFree())

@@ -265,10 +265,7 @@ class RefundsPropertiesTest {
                 "",
                 List.of(),
                 Duration.ZERO,
-                Duration.ZERO,
-                Duration.ZERO,
-                Duration.ZERO,
-                false);
+                Duration.ZERO);
 
         assertThat(db.redactedUrl()).isEqualTo("jdbc:mysql://h:3306/refunds");
         assertThat(db.toString()).doesNotContain("secret");

@@ -49,7 +49,7 @@ class UnknownSettingsTest {
         "refunds.callers.shop.event.url, refunds.callers.shop.events.url",
         "refunds.alone.per-paymet.EUR, refunds.alone.per-payment.EUR",
         "refunds.operators[0].caller, refunds.operators[0].callers",
-        "refunds.db.disk-may-lack, refunds.db.disk-may-lag",
+        "refunds.db.check-evry, refunds.db.check-every",
         "refunds.sweep.every, refunds.sweep-every",
         "refunds.sso.isuer, refunds.sso.issuer",
         "refunds.providers.stripe.contract.max-in-fligth, refunds.providers.stripe.contract.max-in-flight",

@@ -2,13 +2,10 @@ package dev.refundfence.app.support;
 
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.TemporalServer;
 import dev.refundfence.services.Waits;
-import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
-import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -168,7 +165,6 @@ public final class RefundProbe implements AutoCloseable {
                 .list()
                 .forEach(this::loseHolder);
     }
-
 
     /** Kills all of the application's database connections, as a network failure would. */
     public void cutConnections() {

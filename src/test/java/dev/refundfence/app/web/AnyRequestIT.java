@@ -44,8 +44,8 @@ class AnyRequestIT {
 
     // After these nothing is sent any more, or the payment that all paths name is gone.
     private static final List<String> PAUSE_AND_ERASE = List.of("changeProviderControls", "erasePayment");
-    // After these every write gets 503, or the database waits for an adoption.
-    private static final List<String> SEAL_AND_UNSEAL = List.of("sealDatabase", "unsealDatabase");
+    // After these, decisions get 503, or all providers are paused.
+    private static final List<String> START_AND_END_RECOVERY = List.of("startRecovery", "endRecovery");
 
     private static Path schemathesis;
     private static Stack stack;
@@ -91,7 +91,7 @@ class AnyRequestIT {
     void any_request_of_an_operator_is_answered_as_documented() throws Exception {
         runAsOperator(
                 "exclude",
-                Stream.concat(PAUSE_AND_ERASE.stream(), SEAL_AND_UNSEAL.stream())
+                Stream.concat(PAUSE_AND_ERASE.stream(), START_AND_END_RECOVERY.stream())
                         .toList());
     }
 
@@ -103,8 +103,8 @@ class AnyRequestIT {
 
     @Test
     @Order(4)
-    void any_request_to_seal_or_unseal_is_answered_as_documented() throws Exception {
-        runAsOperator("include", SEAL_AND_UNSEAL);
+    void any_request_to_start_or_end_recovery_is_answered_as_documented() throws Exception {
+        runAsOperator("include", START_AND_END_RECOVERY);
     }
 
     private static void runAsOperator(String filter, List<String> operationIds) throws Exception {

@@ -80,12 +80,6 @@ class MoneyStatusTest {
     }
 
     @Test
-    void after_a_restore_of_the_database_nobody_is_told_that_it_is_unpaid() {
-        assertThat(ready().summary().where()).contains("not been paid");
-        assertThat(ready().with(it -> it.mayHaveLostSend = true).status()).isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
-    }
-
-    @Test
     void expected_time_of_a_queued_refund_is_called_an_estimate() {
         var place = new QueuePosition(3_000, SampleRefund.NOW.plusSeconds(120));
 

@@ -41,7 +41,7 @@ final class SampleRefund {
 
     boolean isPaused;
     boolean isDisputed;
-    boolean mayHaveLostSend;
+
     BatchState batchState;
     QueuePosition place;
     String failureCode;
@@ -176,7 +176,6 @@ final class SampleRefund {
                 List.of(),
                 hold == null ? null : hold.word(),
                 stopReason == null ? null : stopReason.word(),
-                false,
                 null);
         var standing = new ReviewState(
                 "v",
@@ -196,8 +195,7 @@ final class SampleRefund {
                         1, "shop", "key", "pay", "stripe", 1500, "EUR", state.word(), inboxReason, 1, NOW, 0, null);
         var background = new RefundViewModel.Background(null, Map.of(), null, null, null);
         var events = Timeline.of(details, standing, background, List.of(), USER);
-        return new RefundViewModel(
-                details, standing, background, work, isPaused, batchState, place, mayHaveLostSend, List.of(), events);
+        return new RefundViewModel(details, standing, background, work, isPaused, batchState, place, List.of(), events);
     }
 
     MoneyStatus status() {

@@ -5,6 +5,7 @@ import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.operator.RefundRequestService;
+import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.app.settlement.Settlements;
 import dev.refundfence.app.startup.DatabaseProblems;
@@ -13,7 +14,6 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.InMemoryBindingStore;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
@@ -26,8 +26,6 @@ import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.failover.FailoverMonitor;
-import dev.refundfence.engine.failover.PlannedMove;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
@@ -40,6 +38,8 @@ import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.login.SsoAccounts;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.report.RefundQueries;
@@ -47,7 +47,6 @@ import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.engine.review.WebhookGaps;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderEvent;
@@ -135,9 +134,9 @@ final class ReviewApiFixture implements AutoCloseable {
         EventsController.class,
         ProvidersController.class,
         LowBalancesController.class,
-        WebhookGapsController.class,
-        DatabaseController.class,
-        PlannedMove.class,
+        RecoveryController.class,
+        RecoveryMonitor.class,
+        DataLossDetector.class,
         WorkflowRestartController.class,
         OperatorActions.class,
         DatabaseProblems.class
@@ -163,7 +162,7 @@ final class ReviewApiFixture implements AutoCloseable {
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
-                    beans.registerBean(WebhookGaps.class, () -> new WebhookGaps(transactions, STAFF));
+
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 
                     beans.registerBean(PaymentQueries.class, () -> new PaymentQueries(transactions));
@@ -192,12 +191,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     ProviderControls controls = new ProviderControls(transactions);
                     beans.registerBean(ProviderControls.class, () -> controls);
                     beans.registerBean(
-                            FailoverMonitor.class,
-                            () -> new FailoverMonitor(
-                                    transactions,
-                                    new InMemoryBindingStore(),
-                                    new FailoverMonitor.Settings(
-                                            Duration.ofHours(1), Duration.ZERO, Duration.ZERO, false)));
+                            Recovery.class,
+                            () -> new Recovery(transactions, beans.getBean(DataLossDetector.class), Set.of("ledger")));
                     beans.registerBean(Transactions.class, () -> transactions);
                     // Nothing listens there. Only WorkflowRestartController would call it.
                     beans.registerBean(

@@ -1,0 +1,153 @@
+package dev.refundfence.app.desk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.recovery.RecoveryMonitor;
+import dev.refundfence.engine.recovery.Recovery;
+import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.refund.RefundState;
+import java.util.Base64;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Recovery mode at the desk. It has its own fixture, because a recovery changes every open refund. */
+@Tag("service")
+@Tag("slow")
+class RecoveryPagesTest {
+
+    private static final String PAGE = "/desk/recovery";
+    private static final String BANNER = "Recovery mode is on: no refunds are sent";
+
+    private static DeskFixture desk;
+
+    @BeforeAll
+    static void start() {
+        desk = new DeskFixture(
+                "--refunds.operators[3].name=limited",
+                "--refunds.operators[3].password={noop}" + DeskFixture.SECRET,
+                "--refunds.operators[3].roles=approver",
+                "--refunds.operators[3].callers=kiosk");
+    }
+
+    @AfterAll
+    static void stop() {
+        desk.close();
+    }
+
+    @AfterEach
+    void reset() {
+        setState("cause = NULL, detail = NULL, last_data_loss_at = NULL");
+    }
+
+    @Test
+    void banner_says_why_and_what_to_run() {
+        assertThat(desk.as("vera").open("/desk/find").text()).doesNotContain(BANNER);
+
+        setState("cause = 'server_changed'");
+
+        assertThat(desk.as("vera").open("/desk/find").text())
+                .contains(BANNER, "The database is on a different server", "refunds recovery status");
+        assertThat(desk.as("vera").open("/desk").select("main a[href=/desk/recovery]"))
+                .isNotEmpty();
+    }
+
+    @Test
+    void approver_starts_and_ends_it() {
+        Page started = desk.as("ann").open(PAGE).send(PAGE + "/start", "reason", "moving");
+        assertThat(started.select("input[name=outcome]").eachAttr("value"))
+                .containsExactly("nothing_lost", "data_lost");
+
+        Page ended = started.send(PAGE + "/end", "outcome", "nothing_lost", "reason", "moved");
+        assertThat(ended.text()).contains("Recovery mode has ended");
+        assertThat(desk.as("ann").open("/desk/audit").text())
+                .contains("Started recovery mode", "Ended recovery mode")
+                .doesNotContain(BANNER);
+
+        Page repeated = started.send(PAGE + "/end", "outcome", "data_lost", "reason", "again");
+        assertThat(repeated.text()).contains("Nothing was changed");
+        assertThat(status().lastDataLossAt()).isNull();
+    }
+
+    @Test
+    void viewer_cannot_end_it() {
+        setState("cause = 'operator'");
+        Page page = desk.as("vera").open(PAGE);
+
+        assertThat(page.select("main form")).isEmpty();
+        assertThat(page.send(PAGE + "/end", "outcome", "nothing_lost", "reason", "r")
+                        .text())
+                .contains("Your role does not allow this");
+        assertThat(status().isOn()).isTrue();
+    }
+
+    @Test
+    void proven_loss_offers_only_data_lost() {
+        setState("cause = 'commit_missing'");
+
+        assertThat(desk.as("ann").open(PAGE).select("input[name=outcome]").eachAttr("value"))
+                .containsExactly("data_lost");
+    }
+
+    @Test
+    void limited_operator_sees_no_detail() {
+        setState("cause = 'result_missing', detail = 'refund shop/RMA-5 ended as succeeded'");
+        Visitor limited = new Visitor(desk).logIn("limited");
+        byte[] login = ("limited:" + DeskFixture.SECRET).getBytes(UTF_8);
+        limited.headers.put("Authorization", "Basic " + Base64.getEncoder().encodeToString(login));
+
+        assertThat(limited.get("/desk").body()).contains(BANNER).doesNotContain("RMA-5");
+        assertThat(limited.get("/operator/v1/recovery").body())
+                .contains("result_missing")
+                .doesNotContain("RMA-5");
+        assertThat(desk.as("vera").open(PAGE).text()).contains("RMA-5");
+    }
+
+    @Test
+    void decision_is_rejected_with_a_clear_page() {
+        long refund = desk.store.inReview(desk.store.payment()).jobId();
+        Page page = desk.as("ann").open(desk.page("refund", refund));
+        setState("cause = 'operator'");
+
+        assertThat(page.decide("/desk/decide", "look_up_again").text())
+                .contains("This change was not saved", "ended recovery mode");
+        assertThat(desk.store.rows.job(refund).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
+    }
+
+    @Test
+    void data_loss_reviews_are_sent_in_bulk() {
+        long refund = desk.store.accepted();
+        setState("cause = 'commit_missing'");
+
+        Page ended = desk.as("ann").open(PAGE).send(PAGE + "/end", "reason", "restored");
+
+        assertThat(ended.text()).contains("Checklist after a loss of data");
+        Page review = desk.as("ann").open(desk.page("refund", refund));
+        assertThat(review.text()).contains("Ask the shop whether it cancelled this refund");
+        assertThat(review.offered()).startsWith("send_again");
+
+        Page list = desk.as("ann").open("/desk/many?cause=data_loss");
+        String key = desk.key(refund).operationKey().value();
+        list.decide("/desk/many/decide", "send_again", "selected", list.valueStartingWith("shop/" + key + "/"));
+        Page proposals = desk.as("bob").open("/desk/many?cause=" + OpenReview.PROPOSED);
+        proposals.send(
+                "/desk/many/approve",
+                "selected",
+                proposals.select("input[name=selected]").val());
+
+        assertThat(desk.store.rows.job(refund).getState()).isEqualTo(RefundState.READY);
+    }
+
+    private static void setState(String assignments) {
+        desk.store.rows.execute("UPDATE recovery_state SET " + assignments);
+        desk.context.getBean(RecoveryMonitor.class).refreshStatus();
+    }
+
+    private static Recovery.Status status() {
+        return desk.context.getBean(Recovery.class).status();
+    }
+}

@@ -1,0 +1,133 @@
+package dev.refundfence.app.operator;
+
+import static dev.refundfence.app.cli.Commands.refunds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.refundfence.app.cli.CommandFixture;
+import dev.refundfence.app.support.DeskBrowser;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Metrics;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.RawRequest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.services.Stack;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What callers, operators and probes see of a running application in recovery mode. */
+@EndToEndTest
+@Tag("slow")
+class RecoveryModeIT {
+
+    private final Stack stack = SharedStack.STACK;
+
+    @AutoClose
+    private final Shop shop = Shop.at(stack, stack.caller().caller());
+
+    @AutoClose
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, stack.addresses());
+
+    @AfterEach
+    void leaveRecoveryMode() {
+        new OperatorProbe(stack)
+                .owner()
+                .sql("UPDATE recovery_state SET cause = NULL")
+                .update();
+    }
+
+    @Test
+    void health_names_the_cause_and_probes_stay_up() {
+        // No command, so that only the periodic check can tell the instance.
+        new OperatorProbe(stack)
+                .owner()
+                .sql("UPDATE recovery_state SET cause = 'server_changed'")
+                .update();
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(health("/recovery"))
+                        .startsWith("HTTP/1.1 503")
+                        .contains("server_changed", "refunds recovery end"));
+        assertThat(health("/liveness")).startsWith("HTTP/1.1 200");
+        assertThat(health("/readiness")).startsWith("HTTP/1.1 200");
+        assertThat(Metrics.of(stack).sum("refund_recovery_mode")).isOne();
+
+        endWithNothingLost();
+
+        assertThat(health("/recovery")).startsWith("HTTP/1.1 200");
+        assertThat(Metrics.of(stack).sum("refund_recovery_mode")).isZero();
+    }
+
+    @Test
+    void sends_and_cancels_wait_for_the_end() {
+        shop.capture("pay-recovery", 900, "TWD");
+        assertThat(refunds("recovery", "start", "--reason", "moving")).endsWith("exit 0");
+        shop.refunds().request(new NewRefund("recovery-sent", "pay-recovery", new Money(300, "TWD")));
+        shop.refunds().request(new NewRefund("recovery-cancelled", "pay-recovery", new Money(400, "TWD")));
+
+        assertThat(refunds("cancel", "recovery-cancelled")).contains("recovery_mode: recovery mode is on");
+        CompletableFuture<Cancellation> cancelUpdate = CompletableFuture.supplyAsync(
+                () -> shop.refunds().cancel("recovery-cancelled"), Thread::startVirtualThread);
+        shop.await(
+                "a rejected cancel step",
+                "recovery-cancelled",
+                () -> historyOf("recovery-cancelled").contains("recovery mode is on"));
+        assertThat(shop.movedAtLedger("pay-recovery")).isEmpty();
+
+        endWithNothingLost();
+
+        assertThat(cancelUpdate).succeedsWithin(Duration.ofMinutes(1));
+        shop.awaitState("recovery-cancelled", "cancelled");
+        shop.awaitState("recovery-sent", "succeeded");
+        assertThat(shop.movedAtLedger("pay-recovery")).containsExactly(300L);
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("desk")
+    void approver_ends_it_in_a_browser() {
+        DeskBrowser.assumeInstalled();
+        try (DeskBrowser ann =
+                DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first())) {
+            ann.open("/desk/recovery")
+                    .assertAccessible()
+                    .type("Reason", "moving to db-2")
+                    .press("Start recovery mode");
+            ann.open("/desk").assertAccessible();
+            ann.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions()
+                    .setPath(java.nio.file.Path.of("/tmp/app-s1.png"))); // SHOT
+            ann.follow("See the next step").assertAccessible();
+            ann.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions()
+                    .setFullPage(true)
+                    .setPath(java.nio.file.Path.of("/tmp/app-s2.png"))); // SHOT
+
+            ann.page.locator("#reason-nothing_lost").fill("moved");
+
+            assertThat(ann.press("End and resume sending").text()).contains("Recovery mode is off");
+        }
+    }
+
+    private static void endWithNothingLost() {
+        assertThat(refunds("recovery", "end", "--nothing-lost", "--reason", "moved"))
+                .endsWith("exit 0");
+    }
+
+    private String health(String path) {
+        return RawRequest.call(stack.applicationManagementUrl(), "GET /actuator/health" + path, "Accept: */*");
+    }
+
+    private String historyOf(String key) {
+        return shop.temporal
+                .fetchHistory("refund/" + stack.caller().caller() + "/" + key)
+                .getHistory()
+                .toString();
+    }
+}
