@@ -1,5 +1,8 @@
 package dev.refundfence.app.dispatch;
 
+import io.grpc.StatusRuntimeException;
+import io.temporal.client.WorkflowServiceException;
+import org.springframework.core.NestedExceptionUtils;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.dispatch.Admissions;
@@ -117,6 +120,11 @@ public final class Dispatcher {
             threads.execute(() -> {
                 try {
                     watch.run("dispatch", TaskWatch.USUAL_LIMIT, task);
+                } catch (StatusRuntimeException | WorkflowServiceException e) {
+                    // No stack trace, because an outage of Temporal causes this for every due refund.
+                    LOG.warn(
+                            "a workflow could not be started, and will be retried: {}",
+                            NestedExceptionUtils.getMostSpecificCause(e).toString());
                 } catch (RuntimeException e) {
                     LOG.warn("admitted work could not be begun, and will be due again", e);
                 }

@@ -239,8 +239,9 @@ public class StoreConfiguration {
         return new PersonalContent(transactions, properties.retention());
     }
 
+    // The name "recovery" belongs to the health indicator.
     @Bean
-    Recovery recovery(Transactions transactions, DataLossDetector detector, Providers providers) {
+    Recovery recoveryCommands(Transactions transactions, DataLossDetector detector, Providers providers) {
         return new Recovery(transactions, detector, Set.copyOf(providers.names()));
     }
 

@@ -108,13 +108,19 @@ class RecoveryPagesTest {
     }
 
     @Test
-    void decision_is_rejected_with_a_clear_page() {
+    void bulk_decision_is_rejected_with_a_clear_page() {
         long refund = desk.store.inReview(desk.store.payment()).jobId();
-        Page page = desk.as("ann").open(desk.page("refund", refund));
         setState("cause = 'operator'");
 
-        assertThat(page.decide("/desk/decide", "look_up_again").text())
-                .contains("This change was not saved", "ended recovery mode");
+        Visitor.Reply reply = new Visitor(desk)
+                .logIn("ann")
+                .post("/desk/many/decide", "cause=%s&selected=shop/%s/%s&resolution=look_up_again&evidence=e&reason=r".formatted(
+                        desk.store.rows.job(refund).getReviewReason().word(),
+                        desk.key(refund).operationKey().value(),
+                        desk.store.standing(refund).version()));
+
+        assertThat(reply.status()).isEqualTo(503);
+        assertThat(reply.body()).contains("This change was not saved", "ended recovery mode");
         assertThat(desk.store.rows.job(refund).getState()).isEqualTo(RefundState.MANUAL_REVIEW);
     }
 
