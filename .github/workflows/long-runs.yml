@@ -17,7 +17,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [providers, desk, files, batches, crashes, ledger, shop, model, instances, cluster, move, guides, soak, recordings]
+        part: [providers, desk, files, batches, crashes, ledger, shop, model, instances, cluster, recovery, soak, recordings]
     steps:
       - uses: actions/checkout@v6
         with:

@@ -1,7 +1,9 @@
 package dev.refundfence.app.recovery;
 
+import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -38,7 +41,8 @@ import org.junit.jupiter.api.function.Executable;
 @Tag("cluster")
 @TestMethodOrder(OrderAnnotation.class)
 class ClusterIT {
-    private static final int SENDS_AROUND_A_FAULT = Integer.getInteger("cluster.sends", 30);
+    private static final int SENDS_AROUND_A_FAULT = 30;
+    private static final int BACKLOG = Integer.getInteger("cluster.backlog", 600);
     // Longer than a claim's lease.
     private static final Duration OUTAGE = Duration.ofSeconds(35);
 
@@ -170,11 +174,38 @@ class ClusterIT {
 
     @Test
     @Order(7)
-    void killed_primary() throws Throwable {
-        assertSurvives("a killed primary", () -> {
-            installation.primary().close();
-            group.followElection(installation);
-        });
+        void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
+        setSendsPaused(true);
+        IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
+        int sendsAtTheEnd = installation.sends() + BACKLOG;
+        setSendsPaused(false);
+
+        installation.awaitMoreSends(BACKLOG / 6);
+        installation.primary().close();
+        group.followElection(installation);
+
+        installation.awaitMoreSends(BACKLOG / 6);
+        second.kill();
+
+        installation.awaitMoreSends(BACKLOG / 6);
+        List.of(0, 1).forEach(node -> temporal.setSuspended(node, true));
+        assertThat(installation.sends()).as("sends before the last fault").isLessThan(sendsAtTheEnd);
+        Thread.sleep(OUTAGE);
+        List.of(0, 1).forEach(node -> temporal.setSuspended(node, false));
+
+        installation.assertAllPaidOnceWithoutReview("a backlog through three faults");
+    }
+
+    private static void setSendsPaused(boolean isPaused) {
+        for (String provider : Installation.PROVIDERS) {
+            String path = "/providers/" + provider;
+            String version = isPaused
+                    ? ""
+                    : ",\"changed_at\":\"" + installation.operators.get(path).text("changed_at") + "\"";
+            Response response =
+                    installation.operators.put(path, "{\"sends_paused\":" + isPaused + version + ",\"reason\":\"test\"}");
+            assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
+        }
     }
 
     @Test
@@ -215,10 +246,11 @@ class ClusterIT {
 
     /** Callers request refunds over HTTP and through Temporal before, during and after the fault. */
     private static void assertSurvives(String scenario, Executable fault) throws Throwable {
-        try (var load = new Load(installation, clients)) {
-            load.awaitMoreSends(SENDS_AROUND_A_FAULT);
+        var load = new Load(installation, clients);
+        try (load) {
+            installation.awaitMoreSends(SENDS_AROUND_A_FAULT);
             fault.execute();
-            load.awaitMoreSends(SENDS_AROUND_A_FAULT);
+            installation.awaitMoreSends(SENDS_AROUND_A_FAULT);
         }
         installation.assertAllPaidOnceWithoutReview(scenario);
     }

@@ -12,6 +12,7 @@ import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
+import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
@@ -176,7 +177,7 @@ final class Installation implements AutoCloseable {
 
     void register(TestRefund refund) {
         var payment = new NewPayment(refund.id(), refund.provider(), refund.id(), new Money(FULL, "EUR"));
-        await("the registration of " + refund, () -> client.register(payment) != null);
+        await("the registration of " + refund, () -> !(client.register(payment) instanceof Registration.Refused));
     }
 
     void request(TestRefund refund) {
@@ -229,6 +230,11 @@ final class Installation implements AutoCloseable {
 
     private long checksSoFar() {
         return Long.parseLong(query("SELECT COALESCE(SUM(beat), 0) FROM heartbeats"));
+    }
+
+    void awaitMoreSends(int count) {
+        int wanted = sends() + count;
+        await(count + " more sends", () -> sends() >= wanted);
     }
 
     void awaitSucceeded(List<TestRefund> some) {

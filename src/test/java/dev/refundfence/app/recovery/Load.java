@@ -37,10 +37,6 @@ final class Load implements AutoCloseable {
         }
     }
 
-    void awaitMoreSends(int count) {
-        int wanted = installation.sends() + count;
-        installation.await(count + " more sends", () -> installation.sends() >= wanted);
-    }
 
     /** Waits until each caller's current request is accepted. */
     @Override

@@ -99,10 +99,11 @@ class NoDataLossIT {
 
     @Test
     void sends_resume_after_temporal_loses_its_data() {
-        try (var load = new Load(installation, List.of(installation.client))) {
-            load.awaitMoreSends(10);
+        var load = new Load(installation, List.of(installation.client));
+        try (load) {
+            installation.awaitMoreSends(10);
             servers.loseTemporalData();
-            load.awaitMoreSends(10);
+            installation.awaitMoreSends(10);
         }
         installation.assertAllPaidOnceWithoutReview("Temporal loses its data under load");
         awaitNamespaceRecord();

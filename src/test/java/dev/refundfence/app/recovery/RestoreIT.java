@@ -84,8 +84,9 @@ class RestoreIT {
     void planned_move_takes_one_command() throws Exception {
         installation.stripe.violate(ContractViolation.IGNORES_KEYS);
         servers.startReplica();
-        try (var load = new Load(installation, List.of(installation.client))) {
-            load.awaitMoreSends(20);
+        var load = new Load(installation, List.of(installation.client));
+        try (load) {
+            installation.awaitMoreSends(20);
 
             servers.first.executeSql("SET GLOBAL super_read_only = ON");
             servers.catchUpAndStopReplication();
@@ -95,7 +96,7 @@ class RestoreIT {
             awaitRecoveryMode("server_changed");
             shell.run(Guide.block("restore", "--nothing-lost"));
 
-            load.awaitMoreSends(20);
+            installation.awaitMoreSends(20);
         }
 
         installation.assertAllPaidOnceWithoutReview("a planned move under load");

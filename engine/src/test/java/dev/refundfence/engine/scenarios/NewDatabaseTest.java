@@ -14,12 +14,13 @@ import dev.refundfence.provider.stripe.StripeProvider;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A caller repeats a paid request on an empty database, and declares no history. The payment is 100.00 EUR. */
+/** A caller repeats paid requests on an empty database, and declares no history. The payment is 100.00 EUR. */
 @Tag("service")
 class NewDatabaseTest {
 
@@ -28,39 +29,57 @@ class NewDatabaseTest {
     private static final int MAX_ATTEMPTS = 3;
 
     @ParameterizedTest
-    @CsvSource({"stripe, 3000", "stripe, 10000", "paypal, 3000", "mollie, 3000"})
+    @CsvSource({"stripe, 3000", "stripe, 10000", "paypal, 3000", "paypal, 10000", "mollie, 3000", "mollie, 10000"})
     void forgotten_key_is_not_paid_again(String provider, long amount) throws IOException {
+        assertFoundOnEmptyDatabase(provider, List.of(amount));
+    }
+
+    /** The read for the first key records the second refund as external money. With 70.00, nothing is left when its request arrives. */
+    @ParameterizedTest
+    @CsvSource({"stripe, 2000", "stripe, 7000", "paypal, 2000", "paypal, 7000", "mollie, 2000", "mollie, 7000"})
+    void second_forgotten_key_is_found_too(String provider, long secondAmount) throws IOException {
+        assertFoundOnEmptyDatabase(provider, List.of(3_000L, secondAmount));
+    }
+
+    private static void assertFoundOnEmptyDatabase(String provider, List<Long> amounts) throws IOException {
         try (FakeProvider fake = FakeProvider.start(provider)) {
             String payment = fake.paymentId(1);
             fake.capture(payment, 10_000, "EUR");
-            assertThat(refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amount))
-                    .isEqualTo("succeeded");
+            assertThat(refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amounts))
+                    .containsOnly("succeeded");
             // Mollie declines a second refund of the same amount within an hour, which would hide a second send.
             fake.advanceClock(Duration.ofDays(2));
             fake.forgetIdempotencyKeys();
 
-            String state = refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amount);
+            List<String> states = refundOnEmptyDatabase(TYPES.get(provider), fake, payment, amounts);
 
-            assertThat(fake.paidOrPendingAmounts(payment)).containsExactly(amount);
-            assertThat(state).isEqualTo("succeeded");
+            assertThat(fake.paidOrPendingAmounts(payment)).isEqualTo(amounts);
+            assertThat(states).containsOnly("succeeded");
         }
     }
 
-    /** Returns the state that the refund reaches. */
-    private static String refundOnEmptyDatabase(ProviderType type, FakeProvider fake, String payment, long amount) {
+    /** Requests one refund after the other, and returns the states that they reach. */
+    private static List<String> refundOnEmptyDatabase(
+            ProviderType type, FakeProvider fake, String payment, List<Long> amounts) {
         try (StoreFixture store = StoreFixture.shared()) {
             var installation = new RealAdapter(store, type, fake, Map.of());
             installation.register(payment);
-            long job = installation.accept(new ValidRefundRequest(
-                    new RefundKey(StoreFixture.SHOP, new OperationKey("RMA-5")),
-                    payment,
-                    new Money(amount, "EUR"),
-                    ValidRefundRequest.Extras.NONE));
-            String state = "ready";
-            for (int attempt = 0; attempt < MAX_ATTEMPTS && state.equals("ready"); attempt++) {
-                state = installation.turn(job);
-            }
-            return state;
+            return amounts.stream()
+                    .map(amount -> refund(installation, payment, amount))
+                    .toList();
         }
+    }
+
+    private static String refund(RealAdapter installation, String payment, long amount) {
+        long job = installation.accept(new ValidRefundRequest(
+                new RefundKey(StoreFixture.SHOP, new OperationKey("RMA-" + amount)),
+                payment,
+                new Money(amount, "EUR"),
+                ValidRefundRequest.Extras.NONE));
+        String state = "ready";
+        for (int attempt = 0; attempt < MAX_ATTEMPTS && state.equals("ready"); attempt++) {
+            state = installation.turn(job);
+        }
+        return state;
     }
 }
