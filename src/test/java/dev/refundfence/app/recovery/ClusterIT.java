@@ -174,7 +174,7 @@ class ClusterIT {
 
     @Test
     @Order(7)
-        void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
+    void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
         setSendsPaused(true);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;
@@ -202,8 +202,8 @@ class ClusterIT {
             String version = isPaused
                     ? ""
                     : ",\"changed_at\":\"" + installation.operators.get(path).text("changed_at") + "\"";
-            Response response =
-                    installation.operators.put(path, "{\"sends_paused\":" + isPaused + version + ",\"reason\":\"test\"}");
+            Response response = installation.operators.put(
+                    path, "{\"sends_paused\":" + isPaused + version + ",\"reason\":\"test\"}");
             assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
         }
     }

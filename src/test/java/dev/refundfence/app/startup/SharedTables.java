@@ -30,7 +30,7 @@ public final class SharedTables {
 
     public static void empty() {
         SQL.sql("SELECT table_name FROM information_schema.tables WHERE table_schema = DATABASE()"
-                        + " AND table_name <> 'flyway_schema_history'")
+                        + " AND table_name NOT IN ('flyway_schema_history', 'recovery_state')")
                 .query(String.class)
                 .list()
                 .forEach(table -> SQL.sql("DELETE FROM " + table).update());
