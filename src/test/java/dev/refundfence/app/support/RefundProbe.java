@@ -2,13 +2,10 @@ package dev.refundfence.app.support;
 
 import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Stack;
-import dev.refundfence.services.TemporalServer;
 import dev.refundfence.services.Waits;
-import io.grpc.StatusRuntimeException;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
-import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
@@ -167,21 +164,6 @@ public final class RefundProbe implements AutoCloseable {
                 .query(String.class)
                 .list()
                 .forEach(this::loseHolder);
-    }
-
-    /** Whether an instance has recorded its database in Temporal. False while Temporal is away. */
-    public boolean databaseIsRecorded() {
-        try {
-            return stubs.blockingStub()
-                    .describeWorkflowExecution(DescribeWorkflowExecutionRequest.newBuilder()
-                            .setNamespace(workflows.getOptions().getNamespace())
-                            .setExecution(WorkflowExecution.newBuilder()
-                                    .setWorkflowId(TemporalServer.DATABASE_BINDING_WORKFLOW_ID))
-                            .build())
-                    .hasWorkflowExecutionInfo();
-        } catch (StatusRuntimeException missingOrAway) {
-            return false;
-        }
     }
 
     /** Kills all of the application's database connections, as a network failure would. */

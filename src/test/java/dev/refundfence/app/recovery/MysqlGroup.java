@@ -1,11 +1,9 @@
-package dev.refundfence.app.failover;
+package dev.refundfence.app.recovery;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.refundfence.app.support.FailoverScene;
 import dev.refundfence.services.MysqlNode;
 import dev.refundfence.services.Ports;
-import dev.refundfence.services.Progress;
 import java.util.List;
 import java.util.UUID;
 
@@ -14,8 +12,7 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
     static final String GRANT = "GRANT SELECT ON performance_schema.replication_group_member_stats TO refunds_app";
 
     static MysqlGroup start() {
-        MysqlNode first =
-                MysqlNode.initialise(Progress.printingTo(System.out)).orElseGet(() -> abort("there is no mysqld"));
+        MysqlNode first = MysqlNode.initialise(Servers.PROGRESS).orElseGet(() -> abort("there is no mysqld"));
         List<MysqlNode> members = List.of(first, first.copy(), first.copy());
         List<String> addresses = members.stream()
                 .map(member -> "127.0.0.1:" + Ports.reserveFree())
@@ -53,21 +50,21 @@ record MysqlGroup(List<MysqlNode> members) implements AutoCloseable {
                 .toList();
     }
 
-    /** Waits until a member other than the scene's primary takes writes, and routes the scene to it. */
-    void followElection(FailoverScene scene) {
-        List<MysqlNode> candidates = others(scene.primary());
-        scene.await("an election", () -> candidates.stream().anyMatch(MysqlGroup::takesWrites));
-        scene.routeTo(
-                candidates.stream().filter(MysqlGroup::takesWrites).findFirst().orElseThrow());
+    /** Waits until a member other than the installation's primary takes writes, and routes the installation to it. */
+    void followElection(Installation installation) {
+        List<MysqlNode> candidates = others(installation.primary());
+        installation.await("an election", () -> candidates.stream().anyMatch(MysqlGroup::isWritable));
+        installation.routeTo(
+                candidates.stream().filter(MysqlGroup::isWritable).findFirst().orElseThrow());
     }
 
-    void awaitWhole(FailoverScene scene) {
+    void awaitAllOnline(Installation installation) {
         String online =
                 "SELECT COUNT(*) FROM performance_schema.replication_group_members WHERE member_state = 'ONLINE'";
-        scene.await("three members", () -> scene.query(online).equals("3"));
+        installation.await("three members", () -> installation.query(online).equals("3"));
     }
 
-    private static boolean takesWrites(MysqlNode member) {
+    private static boolean isWritable(MysqlNode member) {
         return "0".equals(member.executeSql("SELECT @@read_only"));
     }
 
