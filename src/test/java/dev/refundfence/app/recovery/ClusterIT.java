@@ -175,10 +175,10 @@ class ClusterIT {
     @Test
     @Order(7)
         void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
-        setSendsPaused(true);
+        Installation.PROVIDERS.forEach(installation.operators::pause);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;
-        setSendsPaused(false);
+        Installation.PROVIDERS.forEach(installation.operators::resume);
 
         installation.awaitMoreSends(BACKLOG / 6);
         installation.primary().close();
@@ -196,17 +196,6 @@ class ClusterIT {
         installation.assertAllPaidOnceWithoutReview("a backlog through three faults");
     }
 
-    private static void setSendsPaused(boolean isPaused) {
-        for (String provider : Installation.PROVIDERS) {
-            String path = "/providers/" + provider;
-            String version = isPaused
-                    ? ""
-                    : ",\"changed_at\":\"" + installation.operators.get(path).text("changed_at") + "\"";
-            Response response =
-                    installation.operators.put(path, "{\"sends_paused\":" + isPaused + version + ",\"reason\":\"test\"}");
-            assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
-        }
-    }
 
     @Test
     @Order(8)

@@ -63,8 +63,8 @@ class RestoreIT {
         installation = new Installation(
                 servers.first,
                 servers.temporal().address(),
-                // By default, a refund waits three days for Adyen's webhook before it needs review.
-                Map.of("REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s"));
+                // By default, a refund waits for Adyen's webhook for days before it needs review.
+Map.of("REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s", "REFUNDS_PROVIDERS_ADYEN_CONTRACT_UNKNOWN_FOR", "20s"));
         instance = installation.stack.application();
         shell = installation.shell(mysqldump.getParent());
         installation.awaitSucceeded(installation.requestAtEachProvider(PARTIAL));
@@ -240,6 +240,7 @@ class RestoreIT {
                 + "Modification Merchant Reference,Batch Number\n";
         String now = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
                 .format(LocalDateTime.now(ZoneOffset.UTC));
+        String payout = "ShopECOM,," + now + ",UTC,MerchantPayout,batch 1,,,,9.00,,1\n";
         return paid.stream()
                 .map(refund -> "ShopECOM,%1$s,%2$s,UTC,Refunded,%3$s,EUR,%4$s,,%4$s,%5$s,1\n"
                         .formatted(
@@ -252,7 +253,7 @@ class RestoreIT {
                                         .receivedFields(refund.id())
                                         .getFirst()
                                         .get("reference")))
-                .collect(Collectors.joining("", header, ""));
+                .collect(Collectors.joining("", header, payout));
     }
 
     /** Steps 5 and 6. */
@@ -264,6 +265,8 @@ class RestoreIT {
             shell.run(Guide.block("restore", "./refunds resume").replace("stripe", provider));
         }
 
+        // A lookup that ends a review would otherwise race with the decision.
+        installation.await("the end of all lookups", () -> installation.count("refund_jobs WHERE provider = 'stripe' AND state IN ('ready', 'running')") == 0);
         installation.await("the end of all refunds", () -> {
             installation.operators.get("/reviews").body().required("items").forEach(this::decide);
             return installation.count("refund_jobs WHERE closed_at IS NULL") == 0;
@@ -272,9 +275,8 @@ class RestoreIT {
 
     private void decide(JsonNode review) {
         String key = review.required("operation_key").asString();
-        String reason = installation.query(
-                "SELECT COALESCE(review_reason, '') FROM refund_jobs WHERE operation_key = '" + key + "'");
-        System.out.println("DEBUG " + review);
+        String reason = review.required("reason").asString();
+System.out.println("review of " + key + ": " + reason);
         if (reason.equals("data_loss")) {
             resolve(key, "send_again", "");
         } else {

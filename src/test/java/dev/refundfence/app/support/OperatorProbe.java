@@ -36,6 +36,20 @@ public record OperatorProbe(Stack stack) {
                 .POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
+    public void pause(String provider) {
+        changeControls(provider, "\"sends_paused\":true");
+    }
+
+    public void resume(String provider) {
+        String version = get("/providers/" + provider).text("changed_at");
+        changeControls(provider, "\"sends_paused\":false,\"changed_at\":\"" + version + "\"");
+    }
+
+    private void changeControls(String provider, String fields) {
+        Response response = put("/providers/" + provider, "{" + fields + ",\"reason\":\"test\"}");
+        assertThat(response.status()).as("%s", response.body()).isEqualTo(200);
+    }
+
     /** Proposes on the refund's present version. {@code moreFields}: each with a comma before it. */
     public Response propose(String caller, String key, String resolution, String moreFields) {
         String version = get("/refunds/" + caller + "/" + key).text("version");

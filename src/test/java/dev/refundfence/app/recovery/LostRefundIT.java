@@ -1,0 +1,100 @@
+package dev.refundfence.app.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.RefusalScene;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.db.DatabaseLogin;
+import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.recovery.DataLossDetector;
+import dev.refundfence.services.SchemaAccess;
+import dev.refundfence.services.Stack;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+
+/** One recovery from start to end. It deletes rows instead of loading a backup, so that it is fast; {@link RestoreIT} uses real backups. */
+@EndToEndTest
+@Tag("slow")
+class LostRefundIT {
+    private static final List<String> TABLES_OF_A_REFUND = List.of(
+            "unread_evidence",
+            "provider_observations",
+            "refund_attempts",
+            "refund_transitions",
+            "outflows",
+            "outbox_events");
+
+    private final Stack stack = SharedStack.STACK;
+    private final OperatorProbe operators = new OperatorProbe(stack);
+
+    @AutoClose
+    private final Shop shop = Shop.at(stack, RefusalScene.CALLER);
+
+    @Autowired
+    private DataLossDetector detector;
+
+    /** Other classes share this database, and a past loss changes what one operator may do alone. */
+    @AfterEach
+    void resetRecoveryState() {
+        operators
+                .owner()
+                .sql("UPDATE recovery_state SET cause = NULL, detail = NULL, last_data_loss_at = NULL")
+                .update();
+    }
+
+    @Test
+    void lost_full_refund_is_found_when_its_request_is_repeated() throws InterruptedException {
+        RefusalScene refund = RefusalScene.at(shop, "stripe", "lost-in-a-restore", 4_500);
+        refund.ask();
+        shop.awaitState(refund.name(), "succeeded");
+
+        deleteRefundAndHeartbeats(refund.name());
+        refund.fake().forgetIdempotencyKeys();
+
+        shop.await(
+                "recovery mode",
+                refund.name(),
+                () -> operators.get("/recovery").text("cause").equals("commit_missing"));
+        assertThat(endRecoveryMode("nothing_lost").brief()).isEqualTo("409 recovery_command_rejected");
+        assertThat(endRecoveryMode("data_lost").status()).isEqualTo(200);
+        refund.ask();
+        refund.deliverEvent(1);
+        List.of("ledger", "stripe", "adyen", "paypal", "mollie").forEach(operators::resume);
+
+        assertThat(refund.awaitDecision()).isEqualTo("succeeded");
+        assertThat(refund.moved()).containsExactly(4_500L);
+        shop.awaitNoDueWork();
+    }
+
+    private Response endRecoveryMode(String outcome) {
+        return operators.post(
+                stack.operators().first(), "/recovery/end", "{\"outcome\":\"" + outcome + "\",\"reason\":\"test\"}");
+    }
+
+    private void deleteRefundAndHeartbeats(String key) {
+        SchemaAccess schema = stack.applicationSchema();
+        var owner = new DatabaseLogin(schema.url(), schema.migrationUser(), schema.migrationPassword());
+        try (var pool = Databases.pool(owner, "loss", 1)) {
+            // Unlike a restore, this would not abort a running check, which would then write the heartbeat again.
+            synchronized (detector) {
+                new Transactions(pool).write(sql -> {
+                    long job = sql.fetchSingle("SELECT id FROM refund_jobs WHERE operation_key = ?", key)
+                            .get(0, Long.class);
+                    TABLES_OF_A_REFUND.forEach(table -> sql.execute("DELETE FROM " + table + " WHERE job_id = ?", job));
+                    sql.execute("DELETE FROM refund_jobs WHERE id = ?", job);
+                    sql.execute("UPDATE payments SET refunded_minor = 0 WHERE payment_id = ?", key);
+                    return sql.execute("DELETE FROM heartbeats");
+                });
+            }
+        }
+    }
+}
