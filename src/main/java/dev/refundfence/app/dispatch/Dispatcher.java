@@ -1,8 +1,5 @@
 package dev.refundfence.app.dispatch;
 
-import io.grpc.StatusRuntimeException;
-import io.temporal.client.WorkflowServiceException;
-import org.springframework.core.NestedExceptionUtils;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.dispatch.Admissions;
@@ -12,6 +9,7 @@ import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
 import dev.refundfence.workflow.contract.WorkflowIds;
+import io.grpc.StatusRuntimeException;
 import io.opentelemetry.context.Context;
 import io.temporal.api.enums.v1.PendingWorkflowTaskState;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
@@ -19,6 +17,7 @@ import io.temporal.api.workflowservice.v1.DescribeWorkflowExecutionResponse;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,6 +27,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * Paces the work at the providers (docs/explanation/dispatcher.md). {@link Admissions} picks ("admits") the due work for which a provider's

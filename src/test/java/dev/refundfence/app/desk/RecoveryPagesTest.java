@@ -114,10 +114,17 @@ class RecoveryPagesTest {
 
         Visitor.Reply reply = new Visitor(desk)
                 .logIn("ann")
-                .post("/desk/many/decide", "cause=%s&selected=shop/%s/%s&resolution=look_up_again&evidence=e&reason=r".formatted(
-                        desk.store.rows.job(refund).getReviewReason().word(),
-                        desk.key(refund).operationKey().value(),
-                        desk.store.standing(refund).version()));
+                .post(
+                        "/desk/many/decide",
+                        "cause=%s&selected=shop/%s/%s&resolution=look_up_again&evidence=e&reason=r"
+                                .formatted(
+                                        desk.store
+                                                .rows
+                                                .job(refund)
+                                                .getReviewReason()
+                                                .word(),
+                                        desk.key(refund).operationKey().value(),
+                                        desk.store.standing(refund).version()));
 
         assertThat(reply.status()).isEqualTo(503);
         assertThat(reply.body()).contains("This change was not saved", "ended recovery mode");

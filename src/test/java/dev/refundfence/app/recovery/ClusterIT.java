@@ -3,7 +3,6 @@ package dev.refundfence.app.recovery;
 import static dev.refundfence.app.recovery.Installation.PARTIAL;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.engine.db.DatabaseChecks;
 import dev.refundfence.engine.db.DatabaseLogin;
@@ -174,7 +173,7 @@ class ClusterIT {
 
     @Test
     @Order(7)
-        void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
+    void killed_primary_and_two_more_faults_during_a_backlog() throws InterruptedException {
         Installation.PROVIDERS.forEach(installation.operators::pause);
         IntStream.range(0, BACKLOG / 2).parallel().forEach(any -> installation.requestAtEachProvider(PARTIAL));
         int sendsAtTheEnd = installation.sends() + BACKLOG;
@@ -195,7 +194,6 @@ class ClusterIT {
 
         installation.assertAllPaidOnceWithoutReview("a backlog through three faults");
     }
-
 
     @Test
     @Order(8)

@@ -37,7 +37,6 @@ final class Load implements AutoCloseable {
         }
     }
 
-
     /** Waits until each caller's current request is accepted. */
     @Override
     public void close() {

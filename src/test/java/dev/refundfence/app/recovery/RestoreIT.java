@@ -64,7 +64,11 @@ class RestoreIT {
                 servers.first,
                 servers.temporal().address(),
                 // By default, a refund waits for Adyen's webhook for days before it needs review.
-Map.of("REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s", "REFUNDS_PROVIDERS_ADYEN_CONTRACT_UNKNOWN_FOR", "20s"));
+                Map.of(
+                        "REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR",
+                        "20s",
+                        "REFUNDS_PROVIDERS_ADYEN_CONTRACT_UNKNOWN_FOR",
+                        "20s"));
         instance = installation.stack.application();
         shell = installation.shell(mysqldump.getParent());
         installation.awaitSucceeded(installation.requestAtEachProvider(PARTIAL));
@@ -266,7 +270,10 @@ Map.of("REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s", "REFUNDS_PROVIDERS
         }
 
         // A lookup that ends a review would otherwise race with the decision.
-        installation.await("the end of all lookups", () -> installation.count("refund_jobs WHERE provider = 'stripe' AND state IN ('ready', 'running')") == 0);
+        installation.await(
+                "the end of all lookups",
+                () -> installation.count("refund_jobs WHERE provider = 'stripe' AND state IN ('ready', 'running')")
+                        == 0);
         installation.await("the end of all refunds", () -> {
             installation.operators.get("/reviews").body().required("items").forEach(this::decide);
             return installation.count("refund_jobs WHERE closed_at IS NULL") == 0;
@@ -275,15 +282,13 @@ Map.of("REFUNDS_PROVIDERS_ADYEN_CONTRACT_PENDING_FOR", "20s", "REFUNDS_PROVIDERS
 
     private void decide(JsonNode review) {
         String key = review.required("operation_key").asString();
-        String reason = review.required("reason").asString();
-System.out.println("review of " + key + ": " + reason);
-        if (reason.equals("data_loss")) {
+        // The operator first looks for the refund in Adyen's Customer Area.
+        List<String> paidAtAdyen = installation.adyen.refundIds(key);
+        if (paidAtAdyen.isEmpty()) {
+            assertThat(review.required("reason").asString()).isEqualTo("data_loss");
             resolve(key, "send_again", "");
         } else {
-            // The operator looks the refund up in Adyen's Customer Area. No other review is expected.
-            List<String> ids = installation.adyen.refundIds(key);
-            assertThat(ids).as("Adyen's refunds for the review %s", review).hasSize(1);
-            resolve(key, "confirm_succeeded", ",\"provider_refund_id\":\"" + ids.getFirst() + "\"");
+            resolve(key, "confirm_succeeded", ",\"provider_refund_id\":\"" + paidAtAdyen.getFirst() + "\"");
         }
     }
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
@@ -102,15 +102,16 @@ class RefundCostIT {
 
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
-    @ValueSource(strings = {"ledger", "stripe"})
-    void a_refund_does_not_read_the_closed_refunds_of_its_payment(String provider) {
+    @CsvSource({"ledger, 49", "stripe, 67"})
+    void a_refund_does_not_read_the_closed_refunds_of_its_payment(String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
 
+        assertThat(afterTwo.statements()).isLessThanOrEqualTo(maxStatements);
         assertThat(afterThousands.statements()).isBetween(1, afterTwo.statements());
         assertThat(afterThousands.rowsExamined())
                 .as("rows examined after 2,000 refunds, against %d after two", afterTwo.rowsExamined())
-                .isLessThan(1_000);
+                .isLessThan(600);
     }
 
     /** Each of 500 open refunds pays this cost, and other payments' refunds wait for the same database. */
@@ -119,6 +120,7 @@ class RefundCostIT {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 
+        assertThat(besideTwo.statements()).isLessThanOrEqualTo(68);
         assertThat(besideHundreds.statements()).isBetween(1, besideTwo.statements());
     }
 

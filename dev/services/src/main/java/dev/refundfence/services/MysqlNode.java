@@ -58,7 +58,6 @@ public final class MysqlNode implements AutoCloseable {
         return copy;
     }
 
-
     public void setExtraOptions(List<String> mysqldOptions) {
         extraOptions = List.copyOf(mysqldOptions);
     }
@@ -87,7 +86,6 @@ public final class MysqlNode implements AutoCloseable {
         command.addAll(arguments);
         return command;
     }
-
 
     /** Creates a schema with its users. Its URL has the port of a {@link Router}, which must currently forward to this server. */
     public SchemaAccess createSchema(String name, int routerPort) {
