@@ -28,6 +28,23 @@ groups:
           summary: "{{ $labels.instance }} refuses requests and webhooks: its database is sealed, or may be a copy"
           runbook: docs/how-to/runbook.md#refunddatabasesealed
 
+      # The database has an alert of its own.
+      - alert: RefundInstanceUnhealthy
+        expr: refund_health_down{component!="database"} == 1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The health component {{ $labels.component }} of {{ $labels.instance }} is down"
+          runbook: docs/how-to/runbook.md#refundinstanceunhealthy
+
+      - alert: RefundCertificateExpiring
+        expr: refund_temporal_certificate_expiring == 1
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The client certificate of {{ $labels.instance }} for Temporal is about to expire"
+          runbook: docs/how-to/runbook.md#refundcertificateexpiring
+
       # The metric appears after two minutes without a send. The cause is no label, so a change of cause does not restart the wait.
       # A stuck batch has no provider.
       - alert: RefundsStandingStill

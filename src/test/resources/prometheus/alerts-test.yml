@@ -32,10 +32,12 @@ tests:
       - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
       - {series: 'refund_review_open{instance="a",reason="request_altered"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
+      - {series: 'refund_health_down{instance="a",component="settings"}', values: '1x600'}
+      - {series: 'refund_temporal_certificate_expiring{instance="a"}', values: '1x600'}
       - {series: 'refund_balance_missing{instance="a",provider="adyen",currency="EUR"}', values: '225x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 25}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 27}]}
       - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
 
   # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.

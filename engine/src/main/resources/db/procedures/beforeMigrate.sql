@@ -4,7 +4,8 @@
 -- columns: it can erase a provider's reply, but cannot replace the reply with another, or change an amount.
 --
 -- This file runs before every migration, because a dump leaves procedures out by default.
--- An existing procedure is not replaced. To change one, give it a new name; the previous build then keeps working.
+-- An existing procedure is replaced only if another user created it (see Schema). To change one, give it a new name; the previous build
+-- then keeps working.
 
 -- A resend needs reason, metadata, provider_fields and sent_request, so an open refund is left alone. A closed refund is never sent again.
 -- Only a cancel's transition can hold an operator's note: the reason for rejecting a refund that awaited its approval.

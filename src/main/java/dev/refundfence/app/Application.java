@@ -14,7 +14,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @EnableScheduling
 public class Application {
 
-    /** Runs until the process is stopped. Exits with 3 if the database or Temporal is unavailable. */
+    /** Runs until the process is stopped. Exits with 3 if the database or Temporal cannot be used. */
     public static void main(String[] args) {
         SpringApplication application = new SpringApplication(Application.class);
         application.addInitializers(context -> {

@@ -13,7 +13,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.time.Duration;
-import javax.sql.DataSource;
 
 /**
  * Gives HTTP requests their own connection pools, with short time-outs. When the database blocks writes, background workers and write
@@ -37,7 +36,7 @@ public final class RequestPools implements Filter, AutoCloseable {
         }
     }
 
-    public DataSource writes() {
+    public HikariDataSource writes() {
         return writes;
     }
 

@@ -18,6 +18,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
 
 /** The components of {@code /actuator/health}. Each is shown under its bean name. */
@@ -57,7 +58,9 @@ final class HealthIndicators {
                 // A time-out without a cause means that the pool is exhausted. Reporting "down" would shift this
                 // instance's traffic to the others, and overload them too.
                 boolean isBusy = e instanceof SQLTransientConnectionException && e.getCause() == null;
-                return (isBusy ? Health.up().withDetail("busy", true) : down("the database does not answer: " + e))
+                return (isBusy
+                                ? Health.up().withDetail("busy", true)
+                                : down("the database cannot be used: " + NestedExceptionUtils.getMostSpecificCause(e)))
                         .build();
             }
         }
@@ -98,7 +101,7 @@ final class HealthIndicators {
             try {
                 check.describeNamespace();
             } catch (StatusRuntimeException e) {
-                return down("Temporal does not answer: " + e.getStatus().getCode());
+                return down(check.explain(e));
             }
             return failoverMonitor.holdsLease() || failoverMonitor.isSealed()
                     ? Health.up()

@@ -14,17 +14,23 @@ import io.temporal.serviceclient.OperatorServiceStubs;
 import io.temporal.serviceclient.OperatorServiceStubsOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.util.StringUtils;
@@ -38,8 +44,9 @@ public class TemporalCheck {
     // The first call also loads gRPC's classes, which has taken over five seconds on a busy machine.
     private static final long FIRST_CALL_TIMEOUT_SECONDS = 20;
     private static final Duration MAX_WAIT_AT_START = Duration.ofMinutes(2);
-    private static final Set<Status.Code> TRANSIENT_CODES =
-            Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.UNAVAILABLE, Status.Code.RESOURCE_EXHAUSTED);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Set<Status.Code> SLOW_CODES =
+            Set.of(Status.Code.DEADLINE_EXCEEDED, Status.Code.RESOURCE_EXHAUSTED);
 
     private final WorkflowServiceStubs stubs;
     private final OperatorServiceStubs operatorService;
@@ -60,8 +67,7 @@ public class TemporalCheck {
         try {
             awaitNamespace(MAX_WAIT_AT_START);
         } catch (StatusRuntimeException e) {
-            throw StartRefusedException.serviceUnusable(
-                    namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e), e);
+            throw StartRefusedException.serviceUnusable(explain(e), e);
         }
         try {
             addMissingSearchAttributes();
@@ -73,7 +79,13 @@ public class TemporalCheck {
         }
     }
 
-    /** Waits for a slow or overloaded server. Throws any other gRPC error at once, and the last one after {@code maxWait}. */
+    /**
+     * Waits for as long as the server is down, slow or overloaded, because services may start in any order. Throws an error that shows a
+     * wrong setting at once.
+     *
+     * @param maxWait how long to wait for a peer that accepts connections and closes them. That is a proxy with no server behind it, or
+     *     a server that wants other TLS settings
+     */
     void awaitNamespace(Duration maxWait) {
         long started = System.nanoTime();
         while (true) {
@@ -81,16 +93,36 @@ public class TemporalCheck {
                 describeNamespace(FIRST_CALL_TIMEOUT_SECONDS);
                 return;
             } catch (StatusRuntimeException e) {
-                Duration left = maxWait.minusNanos(System.nanoTime() - started);
-                // Do not wait after a refused connection, an unknown host or a failed TLS handshake. These are
-                // UNAVAILABLE too, but have a cause.
-                if (!TRANSIENT_CODES.contains(e.getStatus().getCode()) || e.getCause() != null || left.isNegative()) {
+                if (isDownOrSlow(e)) {
+                    started = System.nanoTime();
+                } else if (!isClosedByPeer(e) || System.nanoTime() - started >= maxWait.toNanos()) {
                     throw e;
                 }
-                LOG.warn("waiting up to {} s more for Temporal at {}: {}", left.toSeconds(), address(), describe(e));
-                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+                LOG.warn("waiting for Temporal. {}", explain(e));
+                LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
             }
         }
+    }
+
+    private static boolean isDownOrSlow(StatusRuntimeException e) {
+        return SLOW_CODES.contains(e.getStatus().getCode())
+                || hasCause(e, ConnectException.class)
+                || hasCause(e, NoRouteToHostException.class);
+    }
+
+    private static boolean isClosedByPeer(StatusRuntimeException e) {
+        return e.getStatus().getCode() == Status.Code.UNAVAILABLE
+                && !hasCause(e, UnknownHostException.class)
+                && !hasCause(e, SSLException.class);
+    }
+
+    private static boolean hasCause(Throwable failure, Class<? extends Throwable> type) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).anyMatch(type::isInstance);
+    }
+
+    /** Names the namespace, the error of a call to it, and the likely fix. */
+    public String explain(StatusRuntimeException e) {
+        return namespaceAndAddress() + " cannot be used: " + describe(e) + "\n" + adviceFor(e);
     }
 
     private String namespaceAndAddress() {
@@ -98,7 +130,7 @@ public class TemporalCheck {
     }
 
     private static String describe(StatusRuntimeException e) {
-        return e.getMessage() + (e.getCause() == null ? "" : " (" + e.getCause().getMessage() + ")");
+        return e.getMessage() + (e.getCause() == null ? "" : " (" + NestedExceptionUtils.getMostSpecificCause(e) + ")");
     }
 
     private String adviceFor(StatusRuntimeException e) {
@@ -108,7 +140,7 @@ public class TemporalCheck {
             case UNAUTHENTICATED, PERMISSION_DENIED ->
                 "Set TEMPORAL_API_KEY or TEMPORAL_TLS_* to credentials that may write to TEMPORAL_NAMESPACE.";
             default ->
-                e.getCause() instanceof ConnectException
+                isDownOrSlow(e)
                         ? "It does not answer. Start it, or correct TEMPORAL_ADDRESS."
                         : "Check that TEMPORAL_ADDRESS is host:port of its gRPC service, and that TEMPORAL_TLS and"
                                 + " TEMPORAL_TLS_* match the server.";

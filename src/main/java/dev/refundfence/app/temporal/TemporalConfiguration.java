@@ -21,31 +21,22 @@ import dev.refundfence.workflow.StatusWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.TaskQueues;
-import io.temporal.authorization.AuthorizationGrpcMetadataProvider;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
-import io.temporal.envconfig.ClientConfigProfile;
-import io.temporal.serviceclient.GrpcCompression;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.spring.boot.TemporalOptionsCustomizer;
 import io.temporal.spring.boot.WorkerOptionsCustomizer;
 import io.temporal.worker.Worker;
 import io.temporal.worker.WorkerFactory;
 import io.temporal.worker.WorkerFactoryOptions;
 import io.temporal.worker.WorkerOptions;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.DependsOn;
-import org.springframework.core.NestedExceptionUtils;
 
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
@@ -60,49 +51,6 @@ class TemporalConfiguration {
     private static final int MAX_CONCURRENT_DATABASE_STEPS = 64;
     // Waiting runs beyond this number are evicted, and replayed when they wake.
     private static final int MAX_CACHED_WAITING_RUNS = 1_000;
-
-    /** Adds the API key and TLS settings of Temporal's standard environment variables to those of {@code spring.temporal.connection}. */
-    @Bean
-    TemporalOptionsCustomizer<WorkflowServiceStubsOptions.Builder> connectionFromEnvironment() {
-        return spring -> mergeConnectionOptions(spring, optionsFromEnvironment());
-    }
-
-    static WorkflowServiceStubsOptions.Builder mergeConnectionOptions(
-            WorkflowServiceStubsOptions.Builder spring, WorkflowServiceStubsOptions environment) {
-        WorkflowServiceStubsOptions given = spring.build();
-        if ((hasApiKey(given) && hasApiKey(environment))
-                || (given.getSslContext() != null && environment.getSslContext() != null)) {
-            throw StartRefusedException.wrongConfiguration(
-                    List.of(
-                            "Temporal's API key or TLS is set twice: use spring.temporal.connection.* or TEMPORAL_API_KEY and TEMPORAL_TLS_*"));
-        }
-        Stream.ofNullable(environment.getGrpcMetadataProviders())
-                .flatMap(Collection::stream)
-                .forEach(spring::addGrpcMetadataProvider);
-        Optional.ofNullable(environment.getSslContext()).ifPresent(spring::setSslContext);
-        Optional.ofNullable(environment.getChannelInitializer()).ifPresent(spring::setChannelInitializer);
-        // Our messages are small, so compressing them would save few bytes.
-        return spring.setEnableHttps(given.getEnableHttps() || environment.getEnableHttps())
-                .setGrpcCompression(GrpcCompression.NONE);
-    }
-
-    private static boolean hasApiKey(WorkflowServiceStubsOptions options) {
-        return Stream.ofNullable(options.getGrpcMetadataProviders())
-                .flatMap(Collection::stream)
-                .anyMatch(AuthorizationGrpcMetadataProvider.class::isInstance);
-    }
-
-    private static WorkflowServiceStubsOptions optionsFromEnvironment() {
-        try {
-            return ClientConfigProfile.load().toWorkflowServiceStubsOptions();
-        } catch (IOException | RuntimeException e) {
-            throw StartRefusedException.wrongConfiguration(List.of(
-                    "TEMPORAL_TLS_*, TEMPORAL_CONFIG_FILE and TEMPORAL_PROFILE must name what exists and can be read: "
-                            + NestedExceptionUtils.getMostSpecificCause(e)
-                            + ". If the key of TEMPORAL_TLS_CLIENT_KEY_PATH does not begin with BEGIN PRIVATE KEY, convert it:"
-                            + " openssl pkcs8 -topk8 -nocrypt -in old.key -out new.key"));
-        }
-    }
 
     @Bean
     DataConverter dataConverter() {

@@ -39,6 +39,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.registry.DefaultHealthContributorRegistry;
 
 /** The documentation, dashboard and alert rules name only metrics that exist. */
 class MetricNamesTest {
@@ -99,6 +102,10 @@ class MetricNamesTest {
                         () -> false,
                         REGISTRY)
                 .refresh();
+        var health = new DefaultHealthContributorRegistry();
+        health.registerContributor(
+                "settings", (HealthIndicator) () -> Health.up().build());
+        new HealthGauges(health, () -> false, REGISTRY).refresh();
         var example = new RefundKey(new Caller("shop"), new OperationKey("r-1"));
         var report = new Standstills.Report(
                 List.of(new Standstills.Standstill("ledger", StandstillCause.PAUSED, example)),

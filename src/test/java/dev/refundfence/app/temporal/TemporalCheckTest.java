@@ -19,6 +19,7 @@ import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.testserver.TestServer;
 import java.net.ConnectException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.UUID;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +71,7 @@ class TemporalCheckTest {
     }
 
     @Test
-    void start_waits_for_a_slow_server_but_not_for_ever_and_not_for_a_wrong_address() {
+    void startup_waits_for_an_outage_but_not_for_a_wrong_setting() {
         Queue<Status> failures = new ArrayDeque<>();
         try (TestServer.InProcessTestServer server = TestServer.createServer(true)) {
             WorkflowServiceStubs stubs = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
@@ -79,14 +81,20 @@ class TemporalCheckTest {
             TemporalCheck check = new TemporalCheck(stubs, "default");
 
             failures.add(Status.DEADLINE_EXCEEDED);
-            check.prepareNamespaceOrRefuseStart();
+            failures.add(Status.UNAVAILABLE.withCause(new ConnectException("Connection refused")));
+            check.awaitNamespace(Duration.ZERO);
             assertThat(failures).isEmpty();
 
             failures.add(Status.UNAVAILABLE);
             assertThatThrownBy(() -> check.awaitNamespace(Duration.ZERO)).hasMessageContaining("UNAVAILABLE");
 
-            failures.add(Status.UNAVAILABLE.withCause(new ConnectException("Connection refused")));
-            assertThatThrownBy(check::prepareNamespaceOrRefuseStart).hasMessageContaining("correct TEMPORAL_ADDRESS");
+            failures.add(Status.UNAVAILABLE.withCause(new UnknownHostException("temporl")));
+            assertThatThrownBy(check::prepareNamespaceOrRefuseStart)
+                    .hasMessageContainingAll("temporl", "TEMPORAL_ADDRESS");
+
+            failures.add(Status.UNAVAILABLE.withCause(new SSLHandshakeException("unknown_ca")));
+            assertThatThrownBy(check::prepareNamespaceOrRefuseStart)
+                    .hasMessageContainingAll("unknown_ca", "TEMPORAL_TLS");
             stubs.shutdownNow();
         }
     }

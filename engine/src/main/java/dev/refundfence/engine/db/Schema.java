@@ -24,6 +24,12 @@ public final class Schema {
     private static final String PROCEDURES = "classpath:db/procedures";
     private static final String GRANTS = "classpath:db/grants";
 
+    private static final String PROCEDURES_OF_OTHER_USERS = """
+            SELECT routine_name FROM information_schema.routines
+            WHERE routine_schema = DATABASE() AND routine_name LIKE 'erase%' AND definer <> CURRENT_USER()""";
+
+    private static final int ER_SPECIFIC_ACCESS_DENIED = 1227;
+
     private Schema() {}
 
     /**
@@ -47,8 +53,34 @@ public final class Schema {
                     .collect(Collectors.joining(", "));
             flyway.placeholders(Map.of("accounts", accounts, "schema", schemaNameIn(migrating.url())));
         }
-        loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)))
-                .migrate();
+        Flyway migration = loadAcceptingNewerMinorVersions(flyway.locations(locations.toArray(String[]::new)));
+        dropProceduresOfOtherUsers(flyway.getDataSource());
+        migration.migrate();
+    }
+
+    // A procedure runs with the rights of the user who created it, and fails once that user is dropped. The migration
+    // creates the dropped ones again.
+    private static void dropProceduresOfOtherUsers(DataSource database) {
+        try (Connection connection = database.getConnection();
+                Statement statement = connection.createStatement();
+                ResultSet procedures = statement.executeQuery(PROCEDURES_OF_OTHER_USERS)) {
+            while (procedures.next()) {
+                dropProcedure(connection, procedures.getString(1));
+            }
+        } catch (SQLException e) {
+            throw new IllegalStateException("the procedures of an earlier migration user cannot be replaced", e);
+        }
+    }
+
+    private static void dropProcedure(Connection connection, String name) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("DROP PROCEDURE IF EXISTS " + quoteIdentifier(name));
+        } catch (SQLException e) {
+            // MySQL protects the procedures of a system user, such as root after it has loaded a dump. They work.
+            if (e.getErrorCode() != ER_SPECIFIC_ACCESS_DENIED) {
+                throw e;
+            }
+        }
     }
 
     /**
