@@ -4,6 +4,7 @@ import dev.refundfence.app.temporal.TemporalCredentials;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,9 +47,8 @@ class HealthGauges {
     @Scheduled(fixedRate = 30, initialDelay = 30, timeUnit = TimeUnit.SECONDS)
     void refresh() {
         for (HealthContributors.Entry component : components) {
-            if (component.contributor() instanceof HealthIndicator indicator
-                    && indicator.health() instanceof Health health) {
-                publish(component.name(), health);
+            if (component.contributor() instanceof HealthIndicator indicator) {
+                Optional.ofNullable(indicator.health()).ifPresent(health -> publish(component.name(), health));
             }
         }
     }

@@ -100,6 +100,10 @@ public class TemporalCheck {
                 }
                 LOG.warn("waiting for Temporal. {}", explain(e));
                 LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
+                // SIGTERM interrupts the startup. gRPC ignores that for a call that fails at once.
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
             }
         }
     }

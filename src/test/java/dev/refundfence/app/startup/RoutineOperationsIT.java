@@ -145,7 +145,8 @@ class RoutineOperationsIT {
             controls.pauseAutomatically(StopReason.CREDENTIALS_REFUSED.word(), "ledger");
             awaitHealth("/providerCredentials", "DOWN", "resume ledger");
 
-            controls.change("ledger", Change.resume(controls.get("ledger").changedAt()), new AuditInfo("ann", "new key"));
+            controls.change(
+                    "ledger", Change.resume(controls.get("ledger").changedAt()), new AuditInfo("ann", "new key"));
             awaitHealthy();
         }
     }

@@ -88,6 +88,11 @@ class TemporalCheckTest {
             failures.add(Status.UNAVAILABLE);
             assertThatThrownBy(() -> check.awaitNamespace(Duration.ZERO)).hasMessageContaining("UNAVAILABLE");
 
+            failures.add(Status.DEADLINE_EXCEEDED);
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> check.awaitNamespace(Duration.ZERO)).hasMessageContaining("DEADLINE_EXCEEDED");
+            assertThat(Thread.interrupted()).isTrue();
+
             failures.add(Status.UNAVAILABLE.withCause(new UnknownHostException("temporl")));
             assertThatThrownBy(check::prepareNamespaceOrRefuseStart)
                     .hasMessageContainingAll("temporl", "TEMPORAL_ADDRESS");
