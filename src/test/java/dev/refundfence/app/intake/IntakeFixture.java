@@ -101,7 +101,7 @@ final class IntakeFixture implements AutoCloseable {
         context = new SpringApplicationBuilder(TestApplication.class)
                 .initializers(empty -> registerBeans((GenericApplicationContext) empty, background))
                 .run(settings(access));
-        pool = (HikariDataSource) context.getBean(RequestPools.class).writes();
+        pool = context.getBean(RequestPools.class).writes();
     }
 
     /** Replaces the application's beans that need Temporal, a provider, operators or a durable database. */
