@@ -21,7 +21,8 @@ final class RecoveryCommand extends PrintingCommand {
 
             All providers and batches are paused. Do these steps in order (docs/how-to/restore.md):
               1. Callers repeat their registrations, history, disputes, requests and cancels, in the original order.
-              2. Staff re-enter the refunds and manual payouts that they made at the desk.
+              2. Staff repeat their rejections and batch cancels. They re-enter manual payouts, and the desk
+                 refunds that the provider's dashboard does not show.
               3. Replay the providers' webhooks, or import their reports.
               4. Resume each provider: refunds resume PROVIDER --reason TEXT
               5. At the desk, decide the refunds in review, and resume the batches.""";

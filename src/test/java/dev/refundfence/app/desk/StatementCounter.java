@@ -18,7 +18,7 @@ public final class StatementCounter implements QueryInterceptor {
     private static final Pattern QUERY = Pattern.compile("(?i)[( ]*select");
 
     // Whether a request opens a connection or renews its session depends on the time.
-    private static final Pattern NOT_OF_THE_PAGE = Pattern.compile("(?i)^select +@@|SPRING_SESSION|database_seal");
+    private static final Pattern NOT_OF_THE_PAGE = Pattern.compile("(?i)^select +@@|SPRING_SESSION");
 
     private static final AtomicInteger QUERIES = new AtomicInteger();
 

@@ -22,7 +22,7 @@ import org.jooq.DSLContext;
 import org.jooq.Record;
 
 /**
- * All rows of one payment in the shared stack's database, for what no API can do: letting time pass, and losing commits. Tables and
+ * All rows of one payment in the shared stack's database, for what no API can do: letting time pass. Tables and
  * columns are read from the server, so that a new one is included without a change here.
  */
 public record PaymentRows(String caller, String paymentId, String providerPaymentId) {
@@ -80,30 +80,7 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
         OWNER.write(sql -> shift(sql, table, "TRUE", time.negated(), column -> true));
     }
 
-    /** Returns the restore, which puts the payment's rows back as they are now. */
-    public Runnable backUp() {
-        Map<String, List<Record>> backup = new LinkedHashMap<>();
-        betweenClaims(sql -> {
-            conditions()
-                    .forEach((table, where) -> backup.put(
-                            table,
-                            sql.fetch("SELECT " + String.join(", ", stored(table)) + " FROM " + table + " WHERE "
-                                    + where)));
-            return true;
-        });
-        return () -> betweenClaims(sql -> {
-            conditions().forEach((table, where) -> sql.execute("DELETE FROM " + table + " WHERE " + where));
-            backup.forEach((table, rows) -> rows.forEach(row -> insert(sql, table, row)));
-            return true;
-        });
-    }
 
-    private static void insert(DSLContext sql, String table, Record row) {
-        String values = String.join(", ", Collections.nCopies(row.size(), "?"));
-        sql.execute(
-                "INSERT INTO %s (%s) VALUES (%s)".formatted(table, String.join(", ", stored(table)), values),
-                row.intoArray());
-    }
 
     /** Whether the application is working on the payment, or will within a minute. */
     public boolean hasScheduledWork() {
@@ -157,12 +134,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
                 : sql.execute("UPDATE " + table + " SET " + times + " WHERE " + where);
     }
 
-    private static List<String> stored(String table) {
-        return TABLES.get(table).stream()
-                .filter(column -> !column.isGenerated())
-                .map(Column::name)
-                .toList();
-    }
 
     /** The condition for the payment's rows, by table. */
     private Map<String, String> conditions() {

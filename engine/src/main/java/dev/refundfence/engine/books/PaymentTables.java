@@ -244,9 +244,8 @@ public final class PaymentTables {
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
 
-        // Omits operators' decisions on possible double payments (suspect_answers) and the lost periods, because a
-        // payment with only ordinary refunds needs neither.
-
+        // Omits operators' decisions on possible double payments (suspect_answers) , because a payment with only
+        // ordinary refunds has none.
         return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }

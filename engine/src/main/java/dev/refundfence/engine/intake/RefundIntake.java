@@ -384,7 +384,7 @@ public final class RefundIntake {
         return !approvalAbove.isEmpty() && !surelyFits && (room < 0 || withoutApproval.getAsLong() > room);
     }
 
-    /** Why the payment's balance speaks against the request; null if it does not. */
+    /** Why the payment's balance does not allow the request; null if it does not. */
     private static @Nullable RefusalCode balanceRefusal(LockedPayment payment, ValidRefundRequest request) {
         return request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor())
                 ? RefusalCode.BALANCE_CHANGED
@@ -428,7 +428,7 @@ public final class RefundIntake {
 
     /**
      * The amount that the provider has already refunded under this request's idempotency key; null if we have heard of none. Such a request
-     * is accepted whatever the balance, and is looked up. For example, a payment of 100.00 is refunded in full, and the request is repeated
+     * is accepted regardless of the balance, and is looked up. For example, a payment of 100.00 is refunded in full, and the request is repeated
      * to a database that has only seen the webhook. Nothing is left, but "failed" would tell the caller that the customer is unpaid.
      */
     public @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {

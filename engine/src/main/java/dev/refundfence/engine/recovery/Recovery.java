@@ -99,7 +99,8 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
 
     /**
      * Ends recovery mode after a restore. Pauses all providers and batches, and moves every open refund that its provider has not accepted
-     * to manual review. Rejected if recovery mode is off. If this fails midway, recovery mode stays on; run it again.
+     * to manual review. Rejected if recovery mode is off. If the process dies midway, each remaining refund
+     * moves to review when its send is due.
      *
      * @return how many refunds were moved to review
      */
@@ -111,11 +112,9 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
             providers.forEach(provider -> pause(sql, provider, by));
             Batches.pauseAll(sql, by.operator(), PAUSE_REASON);
             state.setLastDataLossAt(DatabaseClock.read(sql));
-            return state.update();
+            return setCause(sql, state, null, null);
         });
-        int moved = moveOpenRefundsToReview();
-        transactions.write(sql -> setCause(sql, lockState(sql), null, null));
-        return moved;
+        return moveOpenRefundsToReview();
     }
 
     private static void pause(DSLContext sql, String provider, AuditInfo by) {

@@ -54,20 +54,20 @@ public record OutcomeFeed(Transactions transactions) {
         return transactions.read(sql -> {
             Instant now = DatabaseClock.read(sql);
             Instant lossAt = Objects.requireNonNullElse(RecoveryMode.lastDataLossAt(sql), Instant.EPOCH);
-            String epoch = lossAt.toEpochMilli() + ".";
+            String cursorPrefix = lossAt.toEpochMilli() + ".";
             var end = new PageCursor(now.minus(LAG), 0);
             PageCursor start = parse(cursor);
             if (cursor == null
                     || start == null
-                    || !cursor.startsWith(epoch)
+                    || !cursor.startsWith(cursorPrefix)
                     || start.sortTime().isBefore(now.minus(OLDEST_CURSOR))
                     || start.sortTime().isAfter(now)) {
-                return new Page(List.of(), epoch + resumeAfterGap(start, now).text(), true, true);
+                return new Page(List.of(), cursorPrefix + resumeAfterGap(start, now).text(), true, true);
             }
             List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
             boolean hasMore = events.size() == EVENTS_PER_PAGE;
             PageCursor next = hasMore ? events.getLast() : end;
-            return new Page(endedBy(sql, caller, events), epoch + next.text(), hasMore, false);
+            return new Page(endedBy(sql, caller, events), cursorPrefix + next.text(), hasMore, false);
         });
     }
 
@@ -79,7 +79,7 @@ public record OutcomeFeed(Transactions transactions) {
         return new PageCursor(wanted.isBefore(earliest) ? earliest : wanted, 0);
     }
 
-    /** The position in a cursor of any epoch; null if the cursor is null or malformed. */
+    /** The position in a cursor with any prefix; null if the cursor is null or malformed. */
     private static @Nullable PageCursor parse(@Nullable String cursor) {
         try {
             return cursor == null ? null : PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1));

@@ -10,8 +10,8 @@ import java.util.Locale;
  */
 public enum StopReason implements LowerCaseEnum {
     /**
-     * We must look the refund up before sending it: the provider has reported something new about it, or our database may have lost the
-     * record of an earlier send.
+     * We must look the refund up before sending it: the provider has reported something new about it, or its batch was cancelled
+     * after a send.
      */
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
