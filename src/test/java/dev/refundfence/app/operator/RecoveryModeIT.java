@@ -102,12 +102,7 @@ class RecoveryModeIT {
                     .type("Reason", "moving to db-2")
                     .press("Start recovery mode");
             ann.open("/desk").assertAccessible();
-            ann.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions()
-                    .setPath(java.nio.file.Path.of("/tmp/app-s1.png"))); // SHOT
             ann.follow("See the next step").assertAccessible();
-            ann.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions()
-                    .setFullPage(true)
-                    .setPath(java.nio.file.Path.of("/tmp/app-s2.png"))); // SHOT
 
             ann.page.locator("#reason-nothing_lost").fill("moved");
 
