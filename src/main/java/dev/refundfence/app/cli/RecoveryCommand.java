@@ -25,7 +25,7 @@ final class RecoveryCommand extends PrintingCommand {
                  refunds that the provider's dashboard does not show.
               3. Replay the providers' webhooks, or import their reports.
               4. Resume each provider: refunds resume PROVIDER --reason TEXT
-              5. At the desk, decide the refunds in review, and resume the batches.""";
+              5. At the desk, resume the batches, and resolve the refunds in review.""";
 
     static final class Outcome {
         @Option(names = "--nothing-lost", required = true, description = "After a planned move. Sending resumes.")
