@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.recovery.Installation.TestRefund;
 import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.fake.FakeProvider.ContractViolation;
 import dev.refundfence.services.CondaForge;
 import dev.refundfence.services.Instance;
@@ -21,6 +22,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Follows docs/how-to/restore.md and back-up.md, and runs their commands as they are printed. Each test has its own installation. */
 @Tag("service")
@@ -275,28 +278,55 @@ class RestoreIT {
                 () -> installation.count("refund_jobs WHERE provider = 'stripe' AND state IN ('ready', 'running')")
                         == 0);
         installation.await("the end of all refunds", () -> {
-            installation.operators.get("/reviews").body().required("items").forEach(this::decide);
+            // One at a time, because a decision can end other reviews.
+            installation
+                    .operators
+                    .get("/reviews?limit=1")
+                    .body()
+                    .required("items")
+                    .forEach(this::decide);
             return installation.count("refund_jobs WHERE closed_at IS NULL") == 0;
         });
     }
 
     private void decide(JsonNode review) {
-        String key = review.required("operation_key").asString();
+        String id = review.required("payment_id").asString();
+        String reason = review.required("reason").asString();
+        String subject = installation.stack.caller().caller() + "/" + id;
         // The operator first looks for the refund in Adyen's Customer Area.
-        List<String> paidAtAdyen = installation.adyen.refundIds(key);
+        List<String> paidAtAdyen = installation.adyen.refundIds(id);
         if (paidAtAdyen.isEmpty()) {
-            assertThat(review.required("reason").asString()).isEqualTo("data_loss");
-            resolve(key, "send_again", "");
+            assertThat(reason).isEqualTo("data_loss");
+            resolve(review, "/reviews/" + subject, Map.of("resolution", "send_again"));
+        } else if (reason.equals("hint_unproven")) {
+            long outflow = Long.parseLong(
+                    installation.query("SELECT id FROM outflows WHERE reference = '" + paidAtAdyen.getFirst() + "'"));
+            resolve(review, "/payments/" + subject, Map.of("resolution", "confirm_outflow", "outflow", outflow));
         } else {
-            resolve(key, "confirm_succeeded", ",\"provider_refund_id\":\"" + paidAtAdyen.getFirst() + "\"");
+            resolve(
+                    review,
+                    "/reviews/" + subject,
+                    Map.of("resolution", "confirm_succeeded", "provider_refund_id", paidAtAdyen.getFirst()));
         }
     }
 
-    private void resolve(String key, String resolution, String moreFields) {
-        Response proposal =
-                installation.operators.propose(installation.stack.caller().caller(), key, resolution, moreFields);
-        assertThat(proposal.text("status")).as("%s", proposal.body()).isEqualTo("awaiting_approval");
-        installation.operators.approve(proposal, installation.operators.effectOf(proposal));
+    /** One operator proposes, and the other approves. If the facts change meanwhile, the review stays listed for another try. */
+    private void resolve(JsonNode review, String path, Map<String, Object> decision) {
+        OperatorProbe operators = installation.operators;
+        Map<String, Object> body = new HashMap<>(decision);
+        body.putAll(Map.of("version", review.required("version"), "evidence", "ticket 4711", "reason", "restore"));
+        Response response = operators.post(
+                installation.stack.operators().first(),
+                path + "/resolutions",
+                JsonMapper.shared().writeValueAsString(body));
+        if (response.text("status").equals("awaiting_approval")) {
+            response = operators.answer(response, operators.effectOf(response));
+        }
+        System.out.println(
+                "review " + review.required("reason") + " at " + path + ": " + decision + ": " + response.body());
+        if (!response.text("code").equals("review_changed")) {
+            assertThat(response.text("status")).as("%s", response.body()).isEqualTo("applied");
+        }
     }
 
     /** Also restarts the instance, which must not detect the same loss again. */

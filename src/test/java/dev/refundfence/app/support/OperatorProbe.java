@@ -99,7 +99,8 @@ public record OperatorProbe(Stack stack) {
         assertThat(last.text("status")).as("%s", last.body()).isEqualTo("applied");
     }
 
-    private Response answer(Response proposal, String effect) {
+    /** The second operator approves the proposal. The response may be an error. */
+    public Response answer(Response proposal, String effect) {
         return post(
                 stack.operators().second(),
                 "/resolutions/" + proposal.body().path("id").asLong() + "/approve",
