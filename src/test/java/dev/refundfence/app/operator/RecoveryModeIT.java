@@ -33,8 +33,6 @@ class RecoveryModeIT {
     @AutoClose
     private final Shop shop = Shop.at(stack, stack.caller().caller());
 
-    @AutoClose
-    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, stack.addresses());
 
     @AfterEach
     void leaveRecoveryMode() {
