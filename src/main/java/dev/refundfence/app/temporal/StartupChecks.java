@@ -26,7 +26,8 @@ record StartupChecks(
      * @throws StartRefusedException if another database owns the namespace, Temporal rejects a request, or the database takes no writes
      */
     void run() throws InterruptedException {
-        // The namespace comes first: another database's refunds are missing from ours, which does not mean that data was lost.
+        // The namespace comes first: another database's refunds are missing from ours, which does not mean that data
+        // was lost.
         retryWhileTemporalIsUnavailable(guard::bindNamespace);
         try {
             retryWhileTemporalIsUnavailable(() -> DatabaseWait.retry(this::checkForDataLoss));

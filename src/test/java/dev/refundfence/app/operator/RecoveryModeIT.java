@@ -4,7 +4,6 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
@@ -32,7 +31,6 @@ class RecoveryModeIT {
 
     @AutoClose
     private final Shop shop = Shop.at(stack, stack.caller().caller());
-
 
     @AfterEach
     void leaveRecoveryMode() {

@@ -7,7 +7,6 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,8 +79,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
         OWNER.write(sql -> shift(sql, table, "TRUE", time.negated(), column -> true));
     }
 
-
-
     /** Whether the application is working on the payment, or will within a minute. */
     public boolean hasScheduledWork() {
         List<String> due = new ArrayList<>();
@@ -133,7 +130,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
                 ? 0
                 : sql.execute("UPDATE " + table + " SET " + times + " WHERE " + where);
     }
-
 
     /** The condition for the payment's rows, by table. */
     private Map<String, String> conditions() {

@@ -62,7 +62,8 @@ public record OutcomeFeed(Transactions transactions) {
                     || !cursor.startsWith(cursorPrefix)
                     || start.sortTime().isBefore(now.minus(OLDEST_CURSOR))
                     || start.sortTime().isAfter(now)) {
-                return new Page(List.of(), cursorPrefix + resumeAfterGap(start, now).text(), true, true);
+                return new Page(
+                        List.of(), cursorPrefix + resumeAfterGap(start, now).text(), true, true);
             }
             List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
             boolean hasMore = events.size() == EVENTS_PER_PAGE;
