@@ -402,6 +402,7 @@
                     <!-- Part of Temporal's API, in the versions that Temporal chooses. -->
                     <dependency>io.grpc:*</dependency>
                     <dependency>com.google.protobuf:*</dependency>
+                    <dependency>com.uber.m3:tally-core</dependency>
                     <!-- Part of the store's API: the application ships it, and only its tests name it. -->
                     <dependency>org.jooq:jooq</dependency>
                     <!-- Part of jackson-databind's API. -->
