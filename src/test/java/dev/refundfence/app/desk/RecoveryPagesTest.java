@@ -138,7 +138,7 @@ class RecoveryPagesTest {
 
         Page ended = desk.as("ann").open(PAGE).send(PAGE + "/end", "reason", "restored");
 
-        assertThat(ended.text()).contains("Checklist after a loss of data");
+        assertThat(ended.text()).contains("Data loss checklist");
         Page review = desk.as("ann").open(desk.page("refund", refund));
         assertThat(review.text()).contains("Ask the shop whether it cancelled this refund");
         assertThat(review.offered()).startsWith("send_again");
