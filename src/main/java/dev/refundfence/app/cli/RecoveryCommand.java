@@ -19,13 +19,14 @@ final class RecoveryCommand extends PrintingCommand {
 
     private static final String STEPS_AFTER_DATA_LOSS = """
 
-            All providers and batches are paused. Do these steps in order (docs/how-to/restore.md):
-              1. Callers repeat their registrations, history, disputes, requests and cancels, in the original order.
-              2. Staff repeat their rejections and batch cancels. They re-enter manual payouts, and the desk
-                 refunds that the provider's dashboard does not show.
-              3. Replay the providers' webhooks, or import their reports.
-              4. Resume each provider: refunds resume PROVIDER --reason TEXT
-              5. At the desk, resume the batches, and resolve the refunds in review.""";
+            All providers and batches are paused. Continue with step 4 of docs/how-to/restore.md:
+              - Callers repeat their registrations, earlier refunds and disputes, and then their requests and cancels
+                in the original order. They make no new cancels until the reviews are resolved.
+              - Staff repeat their rejections and batch cancels. They re-enter manual payouts, and the desk
+                refunds that the provider's dashboard does not show.
+              - Replay the providers' webhooks, or import their reports.
+              - Resume each provider: refunds resume PROVIDER --reason TEXT
+              - At the desk, resume the batches, and resolve the refunds in review.""";
 
     static final class Outcome {
         @Option(names = "--nothing-lost", required = true, description = "After a planned move. Sending resumes.")

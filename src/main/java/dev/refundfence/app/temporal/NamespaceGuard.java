@@ -170,11 +170,11 @@ public class NamespaceGuard {
         return StartRefusedException.serviceUnusable(
                 """
                 Temporal's namespace '%1$s' belongs to another database.
-                  its database: %2$s
-                  this one:     %3$s
+                    its database: %2$s
+                    this one:     %3$s
                 Correct REFUNDS_DB_URL, or give this database its own namespace in TEMPORAL_NAMESPACE.
                 If this database replaces the other permanently, stop the other's instances, and run
-                  temporal workflow delete --namespace %1$s --workflow-id %4$s
+                    temporal workflow delete --namespace %1$s --workflow-id %4$s
                 If the namespace has completed refunds that this database lacks, it then starts in recovery mode \
                 (docs/how-to/restore.md).""".formatted(namespace, text(owner), text(ourDatabase), WORKFLOW_ID), null);
     }

@@ -4,6 +4,7 @@ import static dev.refundfence.app.cli.Commands.refunds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.support.DeskBrowser;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
@@ -31,6 +32,10 @@ class RecoveryModeIT {
 
     @AutoClose
     private final Shop shop = Shop.at(stack, stack.caller().caller());
+
+    @AutoClose
+    @SuppressWarnings("UnusedVariable") // While it is open, commands find the stack.
+    private final CommandFixture commands = new CommandFixture(SharedStack.HOME, stack.addresses());
 
     @AfterEach
     void leaveRecoveryMode() {

@@ -42,12 +42,12 @@ class LostRefundIT {
     @Autowired
     private DataLossDetector detector;
 
-    /** Other classes share this database, and a past loss changes what one operator may do alone. */
+    /** Other classes share this database. */
     @AfterEach
     void resetRecoveryState() {
         operators
                 .owner()
-                .sql("UPDATE recovery_state SET cause = NULL, detail = NULL, last_data_loss_at = NULL")
+                .sql("UPDATE recovery_state SET cause = NULL, detail = NULL")
                 .update();
     }
 

@@ -58,10 +58,13 @@ public @interface EndToEndTest {
         public void beforeEach(ExtensionContext context) {
             ApplicationContext application = SpringExtension.getApplicationContext(context);
             application.getBean(UnansweredSends.class).forget();
-            application
-                    .getBean(Transactions.class)
-                    .write(sql -> sql.execute("UPDATE provider_controls SET breaker_opened_at = NULL,"
-                            + " breaker_probe_at = NULL, breaker_probe_job_id = NULL, slowed_until = NULL"));
+            application.getBean(Transactions.class).write(sql -> {
+                sql.execute("UPDATE provider_controls SET breaker_opened_at = NULL,"
+                        + " breaker_probe_at = NULL, breaker_probe_job_id = NULL, slowed_until = NULL");
+                // A recent resume restarts the time limits of the refunds that a later test ages.
+                sql.execute("UPDATE provider_controls SET changed_at = '1970-01-01' WHERE NOT sends_paused");
+                return sql.execute("UPDATE recovery_state SET changed_at = NULL, last_data_loss_at = NULL");
+            });
         }
 
         @Override

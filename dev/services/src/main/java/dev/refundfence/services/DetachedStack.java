@@ -51,7 +51,8 @@ public final class DetachedStack {
             }
             if (!alive) {
                 AtExit.remove(stop);
-                throw new ServiceMissingException("the stack did not come up; its output is in " + log);
+                throw new ServiceMissingException("the stack did not come up; its output is in " + log
+                        + ". To discard its data and start again, delete " + folder);
             }
             Processes.sleepBetweenPolls();
         }

@@ -90,7 +90,7 @@ public record Recovery(Transactions transactions, DataLossDetector detector, Set
             RecoveryStateRecord state = lockStateAndRequireOn(sql);
             if (state.getCause().provesDataLoss()) {
                 throw new RejectedException("data was lost: " + state.getCause().text()
-                        + ". End recovery mode with 'data may be lost' instead");
+                        + ". End recovery mode with the outcome data_lost (--data-lost) instead");
             }
             audit(sql, Kind.END_RECOVERY, "nothing was lost", by);
             return setCause(sql, state, null, null);

@@ -29,7 +29,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -108,8 +107,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .accessDeniedHandler((request, response, refused) -> ProblemWriter.write(
                                 response,
-                                OperatorProblem.ROLE_MISSING.toProblem("your account lacks the role for this, one of "
-                                        + List.of("viewer", "reviewer", "approver")))))
+                                OperatorProblem.ROLE_MISSING.toProblem(
+                                        "your account lacks the role for this; ask an operator who has it"))))
                 .build();
     }
 

@@ -125,7 +125,7 @@ class RecoveryApiTest {
                 .endsWith("exit 1");
 
         assertThat(fixture.command(home, "ann", "recovery", "end", "--data-lost", "--reason", "r"))
-                .contains("refunds_moved_to_review", "1. Callers repeat", "refunds resume PROVIDER")
+                .contains("refunds_moved_to_review", "Callers repeat", "refunds resume PROVIDER")
                 .endsWith("exit 0");
 
         assertThat(fixture.as("vera").get(LEDGER).body().path("pause_reason").asString())
