@@ -7,7 +7,6 @@ import dev.refundfence.services.SchemaAccess;
 import dev.refundfence.services.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +21,14 @@ import org.jooq.DSLContext;
 import org.jooq.Record;
 
 /**
- * All rows of one payment in the shared stack's database, for what no API can do: letting time pass, and losing commits. Tables and
+ * All rows of one payment in the shared stack's database, for what no API can do: letting time pass. Tables and
  * columns are read from the server, so that a new one is included without a change here.
  */
 public record PaymentRows(String caller, String paymentId, String providerPaymentId) {
 
     /** The columns that say when the application will next work on a row. */
     private static final Pattern SCHEDULE = Pattern.compile("(.*_)?due_at|next_run_at|next_look_up_at");
-    /** A transition's time is a witness against lost commits, and an event is delivered whatever its age. */
+    /** A transition's time is compared by the check for lost commits, and an event is delivered whatever its age. */
     private static final Set<String> AGELESS_TABLES = Set.of("refund_transitions", "outbox_events");
     /** An older lease or admission would cause a takeover. */
     private static final Set<String> AGELESS_COLUMNS = Set.of("lease_until", "wake_at");
@@ -78,31 +77,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
     /** Lets time pass for a table that is about no payment. */
     public static void ageTable(String table, Duration time) {
         OWNER.write(sql -> shift(sql, table, "TRUE", time.negated(), column -> true));
-    }
-
-    /** Returns the restore, which puts the payment's rows back as they are now. */
-    public Runnable backUp() {
-        Map<String, List<Record>> backup = new LinkedHashMap<>();
-        betweenClaims(sql -> {
-            conditions()
-                    .forEach((table, where) -> backup.put(
-                            table,
-                            sql.fetch("SELECT " + String.join(", ", stored(table)) + " FROM " + table + " WHERE "
-                                    + where)));
-            return true;
-        });
-        return () -> betweenClaims(sql -> {
-            conditions().forEach((table, where) -> sql.execute("DELETE FROM " + table + " WHERE " + where));
-            backup.forEach((table, rows) -> rows.forEach(row -> insert(sql, table, row)));
-            return true;
-        });
-    }
-
-    private static void insert(DSLContext sql, String table, Record row) {
-        String values = String.join(", ", Collections.nCopies(row.size(), "?"));
-        sql.execute(
-                "INSERT INTO %s (%s) VALUES (%s)".formatted(table, String.join(", ", stored(table)), values),
-                row.intoArray());
     }
 
     /** Whether the application is working on the payment, or will within a minute. */
@@ -155,13 +129,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
         return times.isEmpty() || AGELESS_TABLES.contains(table)
                 ? 0
                 : sql.execute("UPDATE " + table + " SET " + times + " WHERE " + where);
-    }
-
-    private static List<String> stored(String table) {
-        return TABLES.get(table).stream()
-                .filter(column -> !column.isGenerated())
-                .map(Column::name)
-                .toList();
     }
 
     /** The condition for the payment's rows, by table. */

@@ -58,9 +58,8 @@ final class Registrar {
         return !registered.isEmpty();
     }
 
-    void registerAgain() {
+    void forgetRegistrations() {
         registered.clear();
-        truth.paymentsInUse().forEach(this::register);
     }
 
     private Registration asBelieved(int payment) {

@@ -10,7 +10,6 @@ import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -56,9 +55,6 @@ final class Workers implements Product.Wire {
     private static final class WorkerDies extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
-
-    /** All that have reached the product. */
-    final List<Webhook> delivered = new ArrayList<>();
 
     final Product product;
 
@@ -111,7 +107,6 @@ final class Workers implements Product.Wire {
         for (int steps = 0; !violations.endTheStory(); steps++) {
             deliverPrompt();
             if (!step()) {
-                noteApprovals();
                 surroundings.workersAreIdle(plan());
                 return;
             }
@@ -165,13 +160,6 @@ final class Workers implements Product.Wire {
                 .filter(open -> open.dueAt() != null
                         && !turnedAway.contains(open)
                         && !truth.request(open.key()).waitsForBatchRunner);
-    }
-
-    // After a failover the product may count other refunds towards the threshold than the shop does.
-    private void noteApprovals() {
-        if (truth.failedOverAt != null) {
-            plan().refunds().forEach(open -> truth.request(open.key()).needsApproval |= open.awaitsApproval());
-        }
     }
 
     /** Lets that time pass, with the work that falls due in it. */
@@ -255,7 +243,7 @@ final class Workers implements Product.Wire {
             return;
         }
         network.requireWorking();
-        delivered.add(webhook);
+
         Payout payout = webhook.about().payout();
         payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
                 && webhook.about().status() == payout.status

@@ -1,16 +1,17 @@
 package dev.refundfence.engine.report;
 
-import static dev.refundfence.engine.schema.Tables.DATABASE_IDENTITY;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jooq.DSLContext;
 import org.jooq.Records;
 import org.jspecify.annotations.Nullable;
@@ -45,31 +46,29 @@ public record OutcomeFeed(Transactions transactions) {
     public record Page(List<RefundQueries.RefundWithExtras> refunds, String nextCursor, boolean hasMore, boolean gap) {}
 
     /**
-     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if an operator has since
-     * adopted a database that may have lost commits. That page's next cursor leads to the stored events since the old cursor's time, or since
+     * The page after {@code cursor}. It is an empty page with a gap if the cursor is null, malformed or too old, or if the database has lost data
+     * since. That page's next cursor leads to the stored events since the old cursor's time, or since
      * now if it has none, and to an hour before that.
      */
     public Page after(Caller caller, @Nullable String cursor) {
         return transactions.read(sql -> {
             Instant now = DatabaseClock.read(sql);
-            String epoch = sql.select(DATABASE_IDENTITY.EPOCH)
-                            .from(DATABASE_IDENTITY)
-                            .fetchOptional(DATABASE_IDENTITY.EPOCH)
-                            .orElse(0L)
-                    + ".";
+            Instant lossAt = Objects.requireNonNullElse(RecoveryMode.lastDataLossAt(sql), Instant.EPOCH);
+            String cursorPrefix = lossAt.toEpochMilli() + ".";
             var end = new PageCursor(now.minus(LAG), 0);
             PageCursor start = parse(cursor);
             if (cursor == null
                     || start == null
-                    || !cursor.startsWith(epoch)
+                    || !cursor.startsWith(cursorPrefix)
                     || start.sortTime().isBefore(now.minus(OLDEST_CURSOR))
                     || start.sortTime().isAfter(now)) {
-                return new Page(List.of(), epoch + resumeAfterGap(start, now).text(), true, true);
+                return new Page(
+                        List.of(), cursorPrefix + resumeAfterGap(start, now).text(), true, true);
             }
             List<PageCursor> events = eventsBetween(sql, start, end.sortTime());
             boolean hasMore = events.size() == EVENTS_PER_PAGE;
             PageCursor next = hasMore ? events.getLast() : end;
-            return new Page(endedBy(sql, caller, events), epoch + next.text(), hasMore, false);
+            return new Page(endedBy(sql, caller, events), cursorPrefix + next.text(), hasMore, false);
         });
     }
 
@@ -81,7 +80,7 @@ public record OutcomeFeed(Transactions transactions) {
         return new PageCursor(wanted.isBefore(earliest) ? earliest : wanted, 0);
     }
 
-    /** The position in a cursor of any epoch; null if the cursor is null or malformed. */
+    /** The position in a cursor with any prefix; null if the cursor is null or malformed. */
     private static @Nullable PageCursor parse(@Nullable String cursor) {
         try {
             return cursor == null ? null : PageCursor.parse(cursor.substring(cursor.indexOf('.') + 1));

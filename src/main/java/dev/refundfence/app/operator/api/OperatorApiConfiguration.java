@@ -5,6 +5,7 @@ import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.PasswordAuthenticator;
 import dev.refundfence.app.operator.ProviderService;
+import dev.refundfence.app.operator.RecoveryService;
 import dev.refundfence.app.operator.RequestSecurityChecks;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.operator.SingleSignOn;
@@ -28,7 +29,6 @@ import jakarta.servlet.ServletResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
@@ -51,7 +51,7 @@ import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
 /** Authentication for {@code /operator/v1}. Each handler names the roles that it needs. */
 @Configuration(proxyBeanMethods = false)
-@Import({ProviderService.class, WebConfiguration.class})
+@Import({ProviderService.class, RecoveryService.class, WebConfiguration.class})
 class OperatorApiConfiguration implements WebMvcConfigurer {
 
     @Override
@@ -107,8 +107,8 @@ class OperatorApiConfiguration implements WebMvcConfigurer {
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint(OperatorApiConfiguration::refuseLogin)
                         .accessDeniedHandler((request, response, refused) -> ProblemWriter.write(
                                 response,
-                                OperatorProblem.ROLE_MISSING.toProblem("your account lacks the role for this, one of "
-                                        + List.of("viewer", "reviewer", "approver")))))
+                                OperatorProblem.ROLE_MISSING.toProblem(
+                                        "your account lacks the role for this; ask an operator who has it"))))
                 .build();
     }
 
