@@ -21,7 +21,7 @@ final class RecoveryCommand extends PrintingCommand {
 
             All providers and batches are paused. Continue with step 4 of docs/how-to/restore.md:
               - Callers repeat their registrations, earlier refunds and disputes, and then their requests and cancels
-                in the original order. They make no new cancels until the reviews are resolved.
+                in the original order.
               - Staff repeat their rejections and batch cancels. They re-enter manual payouts, and the desk
                 refunds that the provider's dashboard does not show.
               - Replay the providers' webhooks, or import their reports.

@@ -69,7 +69,8 @@ final class Restore {
     /** Recovery mode rejects approvals, and only the guide's own step resumes sends. */
     boolean allows(Move move) {
         return switch (move.kind()) {
-            // The guide allows no new cancel until the reviews are decided.
+            // Replacing a newly cancelled refund is safe only if operators search the provider's dashboard. Ours do
+            // not.
             case CANCEL -> !truth.isRestored || next == Step.DONE;
             case APPROVE_REQUEST -> next != Step.END_RECOVERY_MODE;
             case RESUME -> !truth.isRestored || next.compareTo(Step.RESUME) > 0;

@@ -175,6 +175,35 @@ class DataLossReviewTest {
     }
 
     @Test
+    void replacement_of_a_cancelled_refund_needs_review() {
+        store.recoverFromDataLoss();
+        store.cancels.cancel(store.rows.key(job));
+        long replacement = store.accepted(payment);
+
+        assertUnsentInReview(replacement);
+
+        desk.apply(desk.proposal(replacement, SEND_AGAIN));
+        assertPaidOnce(replacement);
+    }
+
+    @Test
+    void replacement_of_a_repeated_and_cancelled_request_needs_review() {
+        store.recoverFromDataLoss();
+        String other = store.payment();
+        store.cancels.cancel(store.rows.key(store.accepted(other)));
+
+        assertUnsentInReview(store.accepted(other));
+    }
+
+    @Test
+    void cancel_from_before_the_loss_causes_no_review() {
+        store.cancels.cancel(store.rows.key(job));
+        store.recoverFromDataLoss();
+
+        assertPaidOnce(store.accepted(payment));
+    }
+
+    @Test
     void decision_from_before_a_second_loss_does_not_count() {
         store.recoverFromDataLoss();
         desk.apply(desk.proposal(job, SEND_AGAIN));
