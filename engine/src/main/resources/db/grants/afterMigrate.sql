@@ -3,9 +3,9 @@
 -- UPDATE names columns where the others say whose money goes where: what was requested or proposed never changes.
 -- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
 GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, seller, currency, captured_minor, id_corrected_at,
-    reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, first_refused_at, plain) ON `${schema}`.payments TO ${accounts};
+    reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
-    provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid,
+    provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid, seen_minor,
     lane, wake_at, permits, provider_key, key_renewed_after_attempt, waits_for, waiting_since,
     not_before, without_reversal, updated_at, closed_at) ON `${schema}`.refund_jobs TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
@@ -27,9 +27,9 @@ GRANT SELECT, INSERT, DELETE ON `${schema}`.unread_evidence TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.outflows TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.read_requests TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (accepted), DELETE ON `${schema}`.cases TO ${accounts};
-GRANT SELECT, INSERT ON `${schema}`.suspect_answers TO ${accounts};
+GRANT SELECT, INSERT ON `${schema}`.operation_keys TO ${accounts};
 GRANT SELECT, INSERT, UPDATE, DELETE ON `${schema}`.outbox_events TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at, newest_id_shown_to_approver) ON `${schema}`.review_resolutions TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (version, status, approved_by, approved_at, applied_at) ON `${schema}`.review_resolutions TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.provider_controls TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.recovery_state TO ${accounts};
 GRANT SELECT, INSERT, UPDATE ON `${schema}`.heartbeats TO ${accounts};

@@ -47,16 +47,12 @@ CREATE TABLE refund_jobs (
     named_by_provider_payment_id BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The request was marked as one of many that can wait, so single refunds are sent first.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The batch that the refund is a line of, and when that batch was uploaded; null for a single refund.
+    -- The batch that the refund is a line of; null for a single refund.
     batch_id           BIGINT       NULL,
-    uploaded_at        DATETIME(6)  NULL,
-    -- If an approver has approved that batch: the digest of what is sent (Holds), and the id of the payment's newest refund
-    -- when the line was checked, or 0. A single refund has both in review_resolutions.
+    -- The digest of what is sent (Holds), if the refund came with its approval. Later approvals are in review_resolutions.
     approved_digest    CHAR(64)     NULL,
-    newest_checked     BIGINT       NULL,
-    -- Copied from the line's batch_verdicts row: first_asked_at, and shown_outside_minor if the batch's start confirmed it.
-    first_asked_at     DATETIME(6)  NULL,
-    confirmed_outside_minor BIGINT  NULL,
+    -- How much of the payment's external money the requester or operators have seen (DuplicateRule).
+    seen_minor         BIGINT       NOT NULL DEFAULT 0,
 
     -- The fence. Another claim may take the refund over after lease_until.
     state              VARCHAR(16)  NOT NULL,
@@ -123,7 +119,7 @@ CREATE TABLE refund_jobs (
     CONSTRAINT ck_refund_jobs_amount CHECK (amount_minor > 0),
     CONSTRAINT ck_refund_jobs_attempt CHECK (attempt >= 0),
     CONSTRAINT ck_refund_jobs_state CHECK (state IN
-        ('ready', 'running', 'succeeded', 'failed', 'manual_review', 'returned', 'cancelled')),
+        ('ready', 'running', 'succeeded', 'failed', 'manual_review', 'returned', 'cancelled', 'paid_another_way')),
     CONSTRAINT ck_refund_jobs_next_action CHECK (next_action IN ('send', 'reconcile')),
     CONSTRAINT ck_refund_jobs_claim CHECK ((claim_id IS NULL) = (lease_until IS NULL)
         AND (state = 'running') = (claim_id IS NOT NULL)),
@@ -132,7 +128,7 @@ CREATE TABLE refund_jobs (
         (state NOT IN ('succeeded', 'returned') OR provider_refund_id IS NOT NULL),
     CONSTRAINT ck_refund_jobs_review_has_its_reason CHECK ((state = 'manual_review') = (review_reason IS NOT NULL)),
     CONSTRAINT ck_refund_jobs_closed_has_its_time CHECK
-        ((state IN ('succeeded', 'failed', 'returned', 'cancelled')) = (closed_at IS NOT NULL))
+        ((state IN ('succeeded', 'failed', 'returned', 'cancelled', 'paid_another_way')) = (closed_at IS NOT NULL))
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 -- The refunds of all providers in one state, such as those in review.
@@ -242,9 +238,6 @@ CREATE TABLE payments (
     -- When the payment is next read at its provider; null if never. A read is void if read_version rose after it began.
     read_due_at         DATETIME(6)  NULL,
     read_version        BIGINT       NOT NULL DEFAULT 0,
-    -- When a request of the caller was first rejected, whether or not it was stored. The caller may still repeat it.
-    -- A request under the key of an operator's open refund counts as rejected, because that refund can still be turned down.
-    first_refused_at    DATETIME(6)  NULL,
     -- True if only the caller's own, trouble-free refunds took money, so that most need not be loaded (PaymentBooks.isPlain).
     plain               BOOLEAN      NOT NULL DEFAULT TRUE,
     created_at          DATETIME(6)  NOT NULL,
@@ -363,21 +356,14 @@ CREATE TABLE cases (
 
 CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
--- Operators' decision on whether a refund (job_id) duplicates an outflow or another refund (other_job_id).
--- paid is true for already_paid and false for both_owed. Append-only.
-CREATE TABLE suspect_answers (
-    id           BIGINT       NOT NULL AUTO_INCREMENT,
-    caller       VARCHAR(64)  NOT NULL,
-    payment_id   VARCHAR(128) NOT NULL,
-    job_id       BIGINT       NOT NULL,
-    outflow_id   BIGINT       NULL,
-    other_job_id BIGINT       NULL,
-    paid         BOOLEAN      NOT NULL,
-    at           DATETIME(6)  NOT NULL,
-    CONSTRAINT pk_suspect_answers PRIMARY KEY (id)
+-- A request and a cancel both insert their operation key here, so the primary key decides which came first. A key without
+-- a refund is a tombstone: its request is stored as cancelled when it arrives (OperationKeys).
+CREATE TABLE operation_keys (
+    caller        VARCHAR(64)  NOT NULL,
+    operation_key VARCHAR(128) NOT NULL,
+    created_at    DATETIME(6)  NOT NULL,
+    CONSTRAINT pk_operation_keys PRIMARY KEY (caller, operation_key)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
-
-CREATE INDEX ix_suspect_answers_payment ON suspect_answers (caller, payment_id);
 
 -- What providers reported of disputes: the newest report of each status, in whatever order they came.
 -- The amount is null if the report had none; reported_at is by the provider's clock for an event, and by ours for a read.
@@ -422,10 +408,9 @@ CREATE TABLE batches (
     pause           VARCHAR(16)  NULL,
     -- Why the batch is paused or cancelled, or why its check is waiting.
     note            VARCHAR(500) NULL,
-    -- Set if this batch retries another's unpaid lines: that batch, when the first batch of the chain was uploaded, and
+    -- Set if this batch retries another's unpaid lines: that batch, and
     -- the last source line that was examined. source_line is null once all unpaid lines are copied.
     source_id       BIGINT       NULL,
-    first_uploaded_at DATETIME(6) NULL,
     source_line     INT          NULL,
 
     -- How many lines are stored, how many are checked, and how many come before the first that still waits to become a refund.
@@ -522,16 +507,9 @@ CREATE TABLE batch_verdicts (
     captured_minor      BIGINT       NULL,
     currency            CHAR(3)      NULL,
     amount_minor        BIGINT       NULL,
-    -- The id of the payment's newest refund at the check, or 0. The preview did not include any refund with a higher id.
-    newest_checked      BIGINT       NULL,
-    -- A hash of the refunds and outflows that the check saw (SeenMoney). Null if the payment was not registered then.
-    seen_money          CHAR(32)     NULL,
-    -- The external money that the check saw, if the preview warned that the line may already be paid (ConfirmedMoney).
-    shown_outside_minor BIGINT       NULL,
-    -- The upload time of an earlier batch that left a line of this payment unpaid; null if there is none.
-    first_asked_at      DATETIME(6)  NULL,
+    -- The external money that the preview warned of, or subtracted from "all"; null if it did neither.
+    seen_minor          BIGINT       NULL,
     -- A line becomes a refund shortly before its send. Until then, this is the provider that it waits for.
-    -- It is empty for a caller's unpaid line that is not yet noted on its payment.
     waiting_at          VARCHAR(32)  NULL,
     CONSTRAINT pk_batch_verdicts PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -738,8 +716,6 @@ CREATE TABLE review_resolutions (
     approved_by        VARCHAR(128)  NULL,
     approved_at        DATETIME(6)   NULL,
     applied_at         DATETIME(6)   NULL,
-    -- For an approved 'send': the id of the payment's newest other refund that the approver was shown, or 0.
-    newest_id_shown_to_approver BIGINT        NULL,
     content_since      DATETIME(6)   NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_review_resolutions PRIMARY KEY (id),
     CONSTRAINT ck_review_resolutions_status CHECK (status IN ('waiting', 'requested', 'applied', 'rejected', 'outdated')),

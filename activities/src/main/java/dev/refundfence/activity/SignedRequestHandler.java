@@ -3,6 +3,7 @@ package dev.refundfence.activity;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefusalCode;
@@ -37,7 +38,7 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
                             "encryptedText: it was not made for this request; let RefundClient set it");
                 }
                 yield refusal == null
-                        ? requests.withoutWorkflowStart().accept(request, null)
+                        ? requests.withoutWorkflowStart().accept(request, Requester.SHOP)
                         : requests.intake().refuseUnlessStored(request, refusal);
             }
             case RefundRequestValidator.Refused refused -> new AcceptAnswer.Refused(refused.code(), refused.message());

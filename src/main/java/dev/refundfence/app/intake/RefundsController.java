@@ -14,6 +14,7 @@ import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.OmittedButNeverNull;
 import dev.refundfence.http.ProblemException;
@@ -223,7 +224,7 @@ class RefundsController {
             case RefundRequestValidator.Parsed fine -> fine.request();
             case RefundRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
         };
-        return switch (withNonce == null ? requests.accept(request, null) : withNonce) {
+        return switch (withNonce == null ? requests.accept(request, Requester.SHOP) : withNonce) {
             case AcceptAnswer.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
             case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());

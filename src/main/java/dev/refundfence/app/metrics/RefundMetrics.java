@@ -96,7 +96,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
             }
             case BeginAnswer.Refused refused -> {
                 increment("refund.calls.refused", "why", refused.reason().word());
-                if (refused.reason() == StopReason.KEY_TOO_OLD) {
+                if (refused.reason() == StopReason.LOOK_UP_FIRST) {
                     increment("refund.key.expired");
                 }
             }
@@ -112,7 +112,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .serviceLevelObjectives(TIME_TO_CLOSE_BUCKETS)
                     .register(registry)
                     .record(moved.sinceAccepted());
-        } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
+        } else if (ReviewReason.OUTCOME_UNKNOWN.word().equals(moved.reviewReason())) {
             // The provider may have forgotten our idempotency key, so the refund went to review and was not resent. No
             // call was attempted, so countCallIfRefused has not counted this expiry.
             increment("refund.key.expired");

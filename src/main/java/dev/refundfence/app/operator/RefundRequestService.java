@@ -3,6 +3,7 @@ package dev.refundfence.app.operator;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.review.Reviews;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -103,7 +104,9 @@ public final class RefundRequestService {
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 toRequestResult(
                         refund,
-                        dryRun ? requests.intake().preview(request, operator) : requests.accept(request, operator));
+                        dryRun
+                                ? requests.intake().preview(request, operator)
+                                : requests.accept(request, new Requester.Operator(operator)));
         };
     }
 

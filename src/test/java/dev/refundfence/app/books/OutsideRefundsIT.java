@@ -46,7 +46,7 @@ class OutsideRefundsIT {
         JsonNode outside = payment("dashboard").at("/outside/0");
         System.out.println(same.text("pending_reason") + "; " + outside + "; moved "
                 + STRIPE.paidOrPendingAmounts("pi_dashboard"));
-        assertThat(same.text("review_reason")).isEqualTo("refunded_outside");
+        assertThat(same.text("review_reason")).isEqualTo("possible_duplicate");
         assertThat(same.text("pending_reason"))
                 .contains("30.00 EUR", outside.path("reference").asString());
         assertThat(outside.path("state").asString() + " from "

@@ -59,7 +59,7 @@ class PaymentReadIT {
 
     @Test
     void a_payment_that_stripe_does_not_know_goes_to_review() {
-        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review refused_for_now, moved []");
+        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review fix_and_resend, moved []");
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class PaymentReadIT {
         STRIPE.capture("pi_earlier", 10_000, "eur");
         STRIPE.refundInDashboard("pi_earlier", 3_000);
 
-        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review refunded_outside, moved [3000]");
+        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review possible_duplicate, moved [3000]");
         assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");
     }
 

@@ -178,7 +178,7 @@ class DeskDayIT {
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
         ann.open("/desk").assertAccessible().picture("inbox");
-        ann.open("/desk/many?cause=refused_for_now").picture("many");
+        ann.open("/desk/many?cause=fix_and_resend").picture("many");
         ann.open(scene.page("refund", "return-20431")).assertAccessible();
         ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").type("Reason to resume Ledger", "over").press("Resume Ledger");

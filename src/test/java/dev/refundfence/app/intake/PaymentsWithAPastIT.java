@@ -181,7 +181,7 @@ class PaymentsWithAPastIT {
         if (provider.equals("adyen")) {
             order.deliverLastWebhook();
         }
-        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review refunded_outside, paid [3000]");
+        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review possible_duplicate, paid [3000]");
 
         assertThat(order.register(10_000, earlier(3_000, refundId, order.key("late")))
                         .status())

@@ -56,7 +56,7 @@ class MetricNamesTest {
     private static final List<MetricEvent> EVERYTHING = List.of(
             new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
             new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
-            new MetricEvent.ProviderCallRequested(new BeginAnswer.Refused(StopReason.KEY_TOO_OLD)),
+            new MetricEvent.ProviderCallRequested(new BeginAnswer.Refused(StopReason.LOOK_UP_FIRST)),
             new MetricEvent.ResultWriteRequested(WriteAnswer.SUPERSEDED),
             new MetricEvent.LateReply(),
             new MetricEvent.ClaimTakenOver(),

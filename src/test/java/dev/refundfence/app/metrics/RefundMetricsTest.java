@@ -93,11 +93,11 @@ class RefundMetricsTest {
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
+        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
 
         assertThat(scene.count("refund.key.expired")).isEqualTo(1);
         assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);
-        scene.forced.review(again, ReviewReason.NO_RESEND_GUARANTEE);
+        scene.forced.review(again, ReviewReason.OUTCOME_UNKNOWN);
         assertThat(scene.count("refund.key.expired")).isEqualTo(2);
     }
 

@@ -57,7 +57,7 @@ class OptionalProviderDataIT {
         String same = ask(sale, 3_000);
 
         SHOP.awaitState(same, "manual_review");
-        assertThat(SHOP.stateAndReason(same)).endsWith("refunded_outside");
+        assertThat(SHOP.stateAndReason(same)).endsWith("possible_duplicate");
         assertThat(outsideOutflows(sale)).containsExactly("refund confirmed 3000");
         assertThat(PAYPAL.paidOrPendingAmounts(sale)).containsExactly(1_000L, 3_000L);
     }

@@ -382,7 +382,7 @@ class OtherProvidersIT {
         scene.ask(scene.name);
 
         shop.awaitState(scene.name, "manual_review");
-        assertThat(shop.stateAndReason(scene.name)).endsWith("no_resend_guarantee");
+        assertThat(shop.stateAndReason(scene.name)).endsWith("outcome_unknown");
         assertThat(shop.attempts(scene.name)).containsOnly("send unknown", "reconcile not_found");
         assertThat(mollie.paidOrPendingAmounts(scene.id)).hasSize(fault == FakeProvider.Fault.REPLY_IS_LOST ? 1 : 0);
     }

@@ -152,7 +152,7 @@ class StripeIT {
         asks("old");
 
         shop.awaitState("old", "manual_review");
-        assertThat(standing("old")).isEqualTo("manual_review no_resend_guarantee, moved [], booked 0, reserved 1500");
+        assertThat(standing("old")).isEqualTo("manual_review outcome_unknown, moved [], booked 0, reserved 1500");
         assertThat(shop.attempts("old")).containsExactly("send unknown", "reconcile not_found");
     }
 

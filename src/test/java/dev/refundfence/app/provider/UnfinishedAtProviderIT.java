@@ -141,7 +141,7 @@ class UnfinishedAtProviderIT {
         purchase.fake().deleteRefunds(purchase.id());
 
         purchase.awaitDecision(REFUND, Duration.ofDays(10));
-        assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("no_resend_guarantee");
+        assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("outcome_unknown");
         assertThat(page(purchase))
                 .contains("cannot find the refund")
                 .doesNotContain("No action", "has not finished it");

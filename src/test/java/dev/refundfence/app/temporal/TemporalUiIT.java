@@ -48,14 +48,14 @@ class TemporalUiIT {
     void a_refund_in_review_shows_what_its_send_found() {
         scene.stripe.refuseNext(DeskScene.atStripe("RMA-7"), "\"code\":\"account_invalid\"");
         askOverHttp("RMA-7", THIRTY);
-        awaitFoundBy("RMA-7", "review_refused_for_now");
+        awaitFoundBy("RMA-7", "review_fix_and_resend");
 
         assertFirstScreenShows(
                 "RMA-7",
                 "temporal-review",
                 "30.00 EUR of order-RMA-7",
                 "declined: account_invalid",
-                "WAITS (review_refused_for_now): an operator must decide");
+                "WAITS (review_fix_and_resend): an operator must decide");
         assertThat(scene.moved("RMA-7")).isEmpty();
         try (DeskBrowser ann = scene.ann()) {
             assertThat(ann.open(scene.page("refund", "RMA-7"))

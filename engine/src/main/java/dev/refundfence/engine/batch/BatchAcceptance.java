@@ -8,7 +8,6 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -23,6 +22,7 @@ import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the checked lines of a started batch into refunds, each shortly before its send. For example, at a provider that allows ten
- * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused. A line whose
- * payment's money has changed since the check is <em>set aside</em>: it is refused, and its key stays unused too.
+ * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused. If money has left
+ * the payment since the check, the gate decides whether the refund is a possible duplicate.
  *
  * <p>A line waits for its provider in {@code batch_verdicts.waiting_at}. One transaction clears that column and stores the line's refund,
  * under the lock of the batch's row. So no line is accepted twice, or after a pause. Used for one step, by one thread.
@@ -60,8 +60,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     // Without a limit, ten payments that can never be read would stop all other lines for a day.
     private static final int MINUTES_OF_ROOM_FOR_RETRIES = 10;
     private static final int LINES_PER_STEP = 50;
-    private static final String PAYMENT_CHANGED_MESSAGE =
-            "payment_id: money has left the payment or come back since the check; if this line is still owed, check the batch again";
+    private static final String PAYMENT_CORRECTED_MESSAGE =
+            "payment_id: its registration was corrected after the batch's check; upload the line again";
     private static final String REPEAT_UNCONFIRMED_MESSAGE =
             "the line looks repeated, and the batch was started without such lines; if it is owed, check the batch again and confirm it";
 
@@ -74,7 +74,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
 
     /** Handles the next lines for which there is room. Returns whether anything has changed. */
     boolean step() {
-        boolean hasMoved = noteUnpaidLines();
+        boolean hasMoved = false;
         for (CheckedLine line : readNextLines()) {
             LineStep step = accept(line);
             if (step == LineStep.OVER_DAILY_LIMIT) {
@@ -184,12 +184,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             if (row == null || !line.stopWaiting(sql)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
-            noteRefusedLinesOfNewPayment(sql, line);
-            boolean hasChanged = hasMoneyChanged(sql, line);
+
             if (isUnconfirmedRepeat(sql, line)) {
-                refuse(sql, line, LineResult.REPEAT_UNCONFIRMED, REPEAT_UNCONFIRMED_MESSAGE);
-            } else if (hasChanged) {
-                refuse(sql, line, LineResult.PAYMENT_CHANGED, PAYMENT_CHANGED_MESSAGE);
+                line.storeRefused(sql, LineResult.REPEAT_UNCONFIRMED, REPEAT_UNCONFIRMED_MESSAGE);
+            } else if (isPaymentCorrected(sql, line)) {
+                line.storeRefused(sql, RefusalCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
             } else if (!storeRefundOrRefusal(sql, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
             }
@@ -205,27 +204,15 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         return line.verdict() == LineVerdict.LOOKS_REPEATED && !batch.getPaysRepeats() && findRefund(sql, line) == null;
     }
 
-    /**
-     * Locks the line's payment, and compares its money with what the check saw. False if the line's key is taken, here or at the
-     * provider, because the line then pays nothing.
-     */
-    private boolean hasMoneyChanged(DSLContext sql, CheckedLine line) {
+    /** Locks the line's payment, and compares its registration with what the check saw. False if the line's key is taken. */
+    private boolean isPaymentCorrected(DSLContext sql, CheckedLine line) {
+
         LockedPayment payment = lockPayment(sql, line);
-        if (payment == null) {
-            return false;
-        }
         BatchVerdictsRecord checked = line.checked();
-        var money = new SeenMoney(payment.allBooks(), batch.getId(), batch.getCreatedAt());
-        boolean hasChanged = checked.getSeenMoney() == null
-                ? money.hasChangedSince(checked.getNewestChecked())
-                : !money.fingerprint().equals(checked.getSeenMoney());
-        return hasChanged
-                && findRefund(sql, line) == null
-                && intake.findAlreadySentMinor(
-                                sql,
-                                payment.row(),
-                                toRefundRequest(line).request().key())
-                        == null;
+        return payment != null
+                && !(payment.providerRef().equals(CheckedLine.providerPaymentRef(checked))
+                        && Objects.equals(payment.row().getSeller(), checked.getSeller()))
+                && findRefund(sql, line) == null;
     }
 
     private @Nullable RefundJobsRecord findRefund(DSLContext sql, CheckedLine line) {
@@ -238,23 +225,22 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * line carries its payment.
      */
     private boolean storeRefundOrRefusal(DSLContext sql, CheckedLine line, @Nullable RegisterAnswer registration) {
-        switch (intake.acceptBatchLine(sql, batchTerms(), toRefundRequest(line))) {
+        var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
+        long confirmedMinor = Objects.requireNonNullElse(line.checked().getSeenMinor(), 0L);
+        switch (intake.acceptBatchLine(sql, toRefundRequest(line), requester, confirmedMinor)) {
             case AcceptAnswer.Accepted accepted -> {}
-            case AcceptAnswer.AlreadyAccepted known -> {
-                line.storeKnown(sql);
-                noteIfOperatorsMayReject(sql, line);
-            }
+            case AcceptAnswer.AlreadyAccepted known -> line.storeKnown(sql);
             case AcceptAnswer.Conflict conflict ->
-                refuse(sql, line, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                line.storeRefused(sql, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
             case AcceptAnswer.Refused refused
             when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;
             }
             case AcceptAnswer.Refused refused
             when registration instanceof RegisterAnswer.Refused cause ->
-                refuse(sql, line, cause.code().word(), cause.message());
+                line.storeRefused(sql, cause.code().word(), cause.message());
             case AcceptAnswer.Refused refused ->
-                refuse(sql, line, refused.code().word(), refused.message());
+                line.storeRefused(sql, refused.code().word(), refused.message());
         }
         return true;
     }
@@ -266,11 +252,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                         && row.getCancelledLines().equals(batch.getCancelledLines())
                 ? row
                 : null;
-    }
-
-    private void refuse(DSLContext sql, CheckedLine line, String code, String message) {
-        line.storeRefused(sql, code, message);
-        noteRefusal(sql, line);
     }
 
     private void pauseForDailyLimit() {
@@ -286,55 +267,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         });
     }
 
-    /** Handles some of the lines that a caller's preview has refused or skipped. They wait for no provider. */
-    private boolean noteUnpaidLines() {
-        List<CheckedLine> lines = transactions.read(
-                sql -> CheckedLine.readWaiting(sql, batch.getId(), CheckedLine.NO_PROVIDER, LINES_PER_STEP));
-        for (CheckedLine line : lines) {
-            transactions.write(sql -> {
-                if (line.verdict() == LineVerdict.KNOWN) {
-                    noteIfOperatorsMayReject(sql, line);
-                } else {
-                    noteRefusal(sql, line);
-                }
-                return line.stopWaiting(sql);
-            });
-        }
-        return !lines.isEmpty();
-    }
-
-    /** A caller's line counts as refused if its key names an unpaid refund that an operator requested, and that operators may reject. */
-    private void noteIfOperatorsMayReject(DSLContext sql, CheckedLine line) {
-        RefundJobsRecord stored = Objects.requireNonNull(findRefund(sql, line));
-        if (batch.getUploadedBy() == null && RefundIntake.isUnpaidOperatorRequest(stored)) {
-            noteRefusal(sql, line);
-        }
-    }
-
-    /**
-     * Marks the line's payment as having a refused request, as the API does. Staff may pay that customer in another way before the line
-     * comes again, so payouts since the upload are checked as possible double payments.
-     */
-    private void noteRefusal(DSLContext sql, CheckedLine line) {
-        LockedPayment payment = lockPayment(sql, line);
-        if (payment != null) {
-            payment.recordRefusalOfRequestMadeAt(batch.getCreatedAt());
-        }
-    }
-
-    /** A caller's refused line could leave no note on its payment if only this line has registered that payment. */
-    private void noteRefusedLinesOfNewPayment(DSLContext sql, CheckedLine line) {
-        if (batch.getUploadedBy() == null
-                && line.checked().getCapturedMinor() != null
-                && sql.fetchExists(
-                        BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"),
-                        BATCH_VERDICTS.BATCH_ID.eq(batch.getId()),
-                        BATCH_VERDICTS.PAYMENT_ID.eq(line.checked().getPaymentId()),
-                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED))) {
-            noteRefusal(sql, line);
-        }
-    }
-
     /** Null if the payment is not registered. */
     private @Nullable LockedPayment lockPayment(DSLContext sql, CheckedLine line) {
         return LockedPayment.lock(sql, batch.getCaller(), line.checked().getPaymentId());
@@ -342,8 +274,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
 
     /** Moves {@code batches.accepted_lines} up to the first line that still waits. Returns whether it has moved. */
     private boolean advanceCursor() {
-        int cursor = transactions.read(sql -> Stream.concat(
-                        providerNames().stream(), Stream.of(CheckedLine.NO_PROVIDER))
+        int cursor = transactions.read(sql -> providerNames().stream()
                 .flatMap(provider -> Stream.ofNullable(sql.select(DSL.min(BATCH_VERDICTS.LINE))
                         .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
                         .where(BATCH_VERDICTS.BATCH_ID.eq(batch.getId()), BATCH_VERDICTS.WAITING_AT.eq(provider))
@@ -360,15 +291,10 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                         == 1;
     }
 
-    private RefundIntake.BatchTerms batchTerms() {
-        return new RefundIntake.BatchTerms(
-                batch.getId(), batch.getCreatedAt(), batch.getUploadedBy(), batch.getApprovedBy() != null);
-    }
-
-    private RefundIntake.BatchRequest toRefundRequest(CheckedLine line) {
+    private ValidRefundRequest toRefundRequest(CheckedLine line) {
         BatchLine.Request asked = BatchRows.parseJson(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
-        var request = new ValidRefundRequest(
+        return new ValidRefundRequest(
                 new RefundKey(new Caller(batch.getCaller()), asked.key()),
                 checked.getPaymentId(),
                 line.amount(),
@@ -376,13 +302,5 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 asked.payment(),
                 asked.amountMinor() == null,
                 null);
-        boolean isConfirmed = batch.getStartedAt() != null && batch.getPaysRepeats();
-        return new RefundIntake.BatchRequest(
-                request,
-                CheckedLine.providerPaymentRef(checked),
-                checked.getSeller(),
-                checked.getNewestChecked(),
-                checked.getFirstAskedAt(),
-                isConfirmed ? checked.getShownOutsideMinor() : null);
     }
 }

@@ -15,7 +15,6 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.AllThatIsLeft;
-import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
@@ -135,9 +134,6 @@ final class BatchCheck {
             } catch (RefusedException refused) {
                 RegisterAnswer.Refused refusal = refused.toAnswer();
                 CheckedLine.markRefused(verdict, refusal.code().word(), refusal.message());
-                // The line's payment is to get a note of the refusal.
-                String paymentId = Objects.requireNonNull(request).paymentId();
-                verdict.setPaymentId(payments.findProjected(paymentId) == null ? null : paymentId);
             }
             if (RefusalCode.PROVIDER_UNAVAILABLE.word().equals(verdict.getCode())) {
                 if (!verdicts.isEmpty()) {
@@ -148,7 +144,7 @@ final class BatchCheck {
                     return false;
                 }
             }
-            verdict.setWaitingAt(queueOf(line, verdict));
+            verdict.setWaitingAt(verdict.getVerdict().isPayable() ? verdict.getProvider() : null);
             verdicts.add(verdict);
             if (System.nanoTime() - began > MAX_TIME_FOR_FURTHER_READS.toNanos()) {
                 break;
@@ -231,19 +227,6 @@ final class BatchCheck {
                 .where(BATCHES.ID.eq(batch.getId()), BATCHES.STATE.eq(BatchState.CHECKING))
                 .and(BATCHES.CHECKED_LINES.eq(batch.getCheckedLines()))
                 .execute());
-    }
-
-    /** Where the line waits for {@link BatchAcceptance}; null if that has nothing to do for the line. */
-    private @Nullable String queueOf(BatchLinesRecord line, BatchVerdictsRecord verdict) {
-        if (verdict.getVerdict().isPayable()) {
-            return verdict.getProvider();
-        }
-        RefundJobsRecord stored = existingRefundsByKey.get(line.getOperationKey());
-        boolean mayStayUnpaid = verdict.getVerdict() == LineVerdict.REFUSED
-                || (stored != null && RefundIntake.isUnpaidOperatorRequest(stored));
-        return batch.getUploadedBy() == null && verdict.getPaymentId() != null && mayStayUnpaid
-                ? CheckedLine.NO_PROVIDER
-                : null;
     }
 
     /** While the check waits for a payment, the chunk is only that line. */
@@ -362,11 +345,7 @@ final class BatchCheck {
         verdict.setProviderPaymentId(row.getProviderPaymentId());
         verdict.setSeller(row.getSeller());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
-        verdict.setNewestChecked(payment.newestRefundId());
-        verdict.setSeenMoney(
-                payment.books == null
-                        ? null
-                        : new SeenMoney(payment.books, batch.getId(), batch.getCreatedAt()).fingerprint());
+
         RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
         Long amountMinor = line.amountMinor();
         boolean isSettledByKey = stored != null && (amountMinor != null || PaymentTables.asksForAll(stored));
@@ -437,8 +416,8 @@ final class BatchCheck {
     }
 
     private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        // Example: the tickets are being refunded, and a file for the parking of the same orders comes. Whichever line
-        // were paid first would set the other aside, perhaps the ticket that was approved long ago.
+        // Example: the tickets are being refunded, and a file for the parking of the same orders comes. Each line
+        // would be external money that the other's batch has not seen, and could send it to review.
         if (payments.awaitsLineOfStartedBatch(payment)) {
             CheckedLine.markRefused(
                     verdict,
@@ -470,14 +449,13 @@ final class BatchCheck {
             return;
         }
         boolean isAll = request.all();
-        Repeat repeat = payments.findRepeat(payment, minor, isAll, batch);
+        Repeat repeat = payments.findRepeat(payment, minor, isAll);
         boolean repeatsEarlierLine = !isAll && payments.hasEarlierLine(verdict.getPaymentId(), minor);
         totals.put(group, total.plusLine(minor, payment.earlierLinesMinor == 0, repeat != null, repeatsEarlierLine));
         verdict.setVerdict(repeat == null ? LineVerdict.READY : LineVerdict.LOOKS_REPEATED);
         verdict.setCode(LowerCaseEnum.wordOrNull(repeat));
         verdict.setMessage(repeat == null ? null : repeat.message);
-        verdict.setShownOutsideMinor(repeat == Repeat.MAY_BE_PAID ? payment.row.getOutsideMinor() : null);
-        verdict.setFirstAskedAt(payments.firstAskedAt(payment, batch));
+        verdict.setSeenMinor(isAll || repeat == Repeat.MAY_BE_PAID ? payments.externalMinor(payment) : null);
         payments.noteLine(verdict.getPaymentId(), minor, verdict.getVerdict());
         payment.earlierLinesMinor += minor;
         payments.put(payment);

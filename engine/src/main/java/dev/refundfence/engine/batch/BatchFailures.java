@@ -171,7 +171,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
             case RUNNING -> refund.getAttempt() == 1;
             case READY ->
                 refund.getAttempt() == 0 && (refund.getLane() == Lane.ADMITTED || refund.getLane() == Lane.BULK);
-            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> false;
         };
     }
 

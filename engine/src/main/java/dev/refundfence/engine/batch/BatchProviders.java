@@ -6,7 +6,6 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.provider.ProviderGateway;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies what the validation of an uploaded refund file needs from providers: payments, balances, rate limits. Thread-safe. */
@@ -25,7 +24,7 @@ public record BatchProviders(PaymentPreviews payments, Providers providers, Prov
         Double requestsPerSecond = providers.requestsPerSecond(controls.get(provider));
         return gateway == null || requestsPerSecond == null || requestsPerSecond == 0
                 ? 0
-                : SendRules.expectedRequests(gateway.contract(), false, Duration.ZERO) / requestsPerSecond;
+                : SendRules.expectedRequests(gateway.contract(), false) / requestsPerSecond;
     }
 
     @Override

@@ -101,10 +101,7 @@ public record BatchUploads(Transactions transactions) {
             if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
                 return false;
             }
-            // Such a line is probably paid, and a script that confirms all repeats must be safe to run again.
-            if (unpaid.hasLineSetAside()) {
-                return false;
-            }
+
             if (isEmptyPreview) {
                 BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
                 unpaid.returnToSource();

@@ -16,7 +16,6 @@ import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.sql.CommitUnknownException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
@@ -279,7 +278,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         row.setSha256(source.getSha256());
         row.setSourceId(source.getId());
         row.setSourceLine(0);
-        row.setFirstUploadedAt(Objects.requireNonNullElse(source.getFirstUploadedAt(), source.getCreatedAt()));
+
         new UnpaidLines(sql, source).leaveInbox();
         source.setSha256(null);
         if (source.getState() == BatchState.CHECKED) {

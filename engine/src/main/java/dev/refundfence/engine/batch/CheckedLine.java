@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A row of {@code batch_lines} together with its row of {@code batch_verdicts}. */
 record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
-    /** The {@code waiting_at} of a caller's line that pays nothing, until its payment has a note of that. */
-    static final String NO_PROVIDER = "";
 
     /** The first lines that wait for this provider, at most {@code limit}, in the file's order. */
     static List<CheckedLine> readWaiting(DSLContext sql, long batchId, String provider, int limit) {

@@ -4,7 +4,6 @@ import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Disputes;
@@ -13,17 +12,14 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.AllThatIsLeft;
+import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.SeenMoney;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.refund.RefundState;
+import dev.refundfence.engine.types.Requester;
 import java.math.BigDecimal;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +57,6 @@ final class CheckedPayments implements KnownPayments {
 
     private final Set<UnacceptedLine> earlierLines = new HashSet<>();
     private final Set<String> paymentsWithRepeatedLine = new HashSet<>();
-    private final Map<String, Instant> firstAskedAtByPaymentId = new HashMap<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -80,15 +75,6 @@ final class CheckedPayments implements KnownPayments {
             this.books = books;
         }
 
-        long newestRefundId() {
-            return books == null
-                    ? 0
-                    : books.refunds().stream()
-                            .mapToLong(PaymentBooks.Refund::id)
-                            .max()
-                            .orElse(0);
-        }
-
         boolean hasRefundThatMayFail() {
             return showsRefundThatMayFail || (books != null && AllThatIsLeft.hasRefundThatMayFail(books));
         }
@@ -98,19 +84,6 @@ final class CheckedPayments implements KnownPayments {
             boolean isUndecided = showsRefundThatMayFail
                     || (books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row)));
             return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
-        }
-
-        private boolean hasPaidOrPendingAmountOf(long amountMinor) {
-            // Of an unregistered payment we know only the refunded total, and neither its parts nor their dates.
-            if (books == null) {
-                return row.getOutsideMinor() > 0;
-            }
-            return books.refunds().stream()
-                            .anyMatch(refund -> refund.amountMinor() == amountMinor
-                                    && (refund.isReportedToCallerAsPaid()
-                                            || !refund.state().isClosed()))
-                    || books.outflows().stream()
-                            .anyMatch(outflow -> outflow.lowersBalance() && books.countedMinor(outflow) == amountMinor);
         }
     }
 
@@ -142,26 +115,15 @@ final class CheckedPayments implements KnownPayments {
         return byPaymentId.get(paymentId);
     }
 
-    /**
-     * When a batch that has left a line of this payment unpaid was uploaded; null if there is none. For example, a batch is cancelled before
-     * its line of 30.00, support pays 20.00 and 10.00, and the corrected file comes. Those two payouts must count as newer than the request.
-     */
-    @Nullable
-    Instant firstAskedAt(ProjectedPayment payment, BatchesRecord batch) {
-        return Stream.concat(
-                        Stream.ofNullable(batch.getFirstUploadedAt()),
-                        Stream.ofNullable(firstAskedAtByPaymentId.get(payment.row.getPaymentId())))
-                .min(Comparator.naturalOrder())
-                .orElse(null);
-    }
-
     /** Why a new line of the batch looks repeated; null if it does not. {@code isAll}: whether it asks for all that is left. */
     @Nullable
-    Repeat findRepeat(ProjectedPayment payment, long amountMinor, boolean isAll, BatchesRecord batch) {
+    Repeat findRepeat(ProjectedPayment payment, long amountMinor, boolean isAll) {
+
         String paymentId = payment.row.getPaymentId();
-        // "All" has subtracted the money that has left, so an equal amount means nothing.
-        if ((!isAll && payment.hasPaidOrPendingAmountOf(amountMinor))
-                || mayOtherMoneyHavePaid(payment, amountMinor, isAll, batch)) {
+        // "All" has subtracted the money that has left, so it has seen that money.
+        if (!isAll
+                && DuplicateRule.isPossibleDuplicate(
+                        externalMinor(payment), amountMinor, transactions.duplicateThresholdPercent())) {
             return Repeat.MAY_BE_PAID;
         }
         if (linesOfOtherBatches.contains(new UnacceptedLine(paymentId, amountMinor))) {
@@ -173,13 +135,14 @@ final class CheckedPayments implements KnownPayments {
         return hasEarlierLine(paymentId, amountMinor) ? Repeat.REPEATS_LINE : null;
     }
 
-    private boolean mayOtherMoneyHavePaid(
-            ProjectedPayment payment, long amountMinor, boolean isAll, BatchesRecord batch) {
-        Instant firstAskedAt = firstAskedAt(payment, batch);
+    /** The payment's money that is external to this batch. Of an unregistered payment we know only the provider's refunded total. */
+    long externalMinor(ProjectedPayment payment) {
         return payment.books == null
-                ? firstAskedAt != null && payment.row.getOutsideMinor() > 0
-                : new SeenMoney(payment.books, batchId, batch.getCreatedAt())
-                        .mayHavePaid(amountMinor, isAll, batch.getUploadedBy() != null, firstAskedAt);
+                ? payment.row.getOutsideMinor()
+                : payment.books
+                        .duplicateRule()
+                        .externalTo(new Requester.Batch(batchId, null, false))
+                        .minor();
     }
 
     /** Whether an earlier payable line of this batch has this payment and amount. */
@@ -235,7 +198,7 @@ final class CheckedPayments implements KnownPayments {
             // queries is then seen by at least one of them.
             loadPendingLinesOfOtherBatches(sql, ids);
             loadEarlierLines(sql, ids);
-            loadUnpaidLinesOfEarlierBatches(sql, ids);
+
             return readPaymentsAfterEarlierLines(sql, ids);
         });
         entries.forEach(this::put);
@@ -280,25 +243,6 @@ final class CheckedPayments implements KnownPayments {
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .forEach(line -> noteLine(line.value1(), line.value2(), line.value3()));
-    }
-
-    /** Loads when the caller's started batches first had a line for these payments whose key has paid nothing. */
-    private void loadUnpaidLinesOfEarlierBatches(DSLContext sql, Set<String> ids) {
-        Field<Instant> first = DSL.min(DSL.coalesce(BATCHES.FIRST_UPLOADED_AT, BATCHES.CREATED_AT));
-        firstAskedAtByPaymentId.putAll(sql.select(BATCH_VERDICTS.PAYMENT_ID, first)
-                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                .straightJoin(BATCHES.forceIndex("PRIMARY"))
-                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
-                .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
-                .on(BATCH_LINES.BATCH_ID.eq(BATCH_VERDICTS.BATCH_ID), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
-                .leftJoin(REFUND_JOBS.forceIndex("uk_refund_jobs_caller_operation_key"))
-                .on(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY))
-                .where(BATCH_VERDICTS.PAYMENT_ID.in(ids), BATCH_VERDICTS.BATCH_ID.lt(batchId))
-                .and(BATCHES.CALLER.eq(caller))
-                .and(BATCHES.STARTED_AT.isNotNull())
-                .and(REFUND_JOBS.ID.isNull().or(REFUND_JOBS.STATE.in(RefundState.FAILED, RefundState.CANCELLED)))
-                .groupBy(BATCH_VERDICTS.PAYMENT_ID)
-                .fetchMap(BATCH_VERDICTS.PAYMENT_ID, first));
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

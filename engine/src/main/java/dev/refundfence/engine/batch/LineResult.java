@@ -46,9 +46,6 @@ public record LineResult(
     /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */
     public static final String OCCASION_REFUNDED = "occasion_refunded";
 
-    /** The code of a line that was set aside, because its payment's money has changed since the check. Its key is unused. */
-    public static final String PAYMENT_CHANGED = "payment_changed";
-
     /** The code of a line that looks repeated, if its batch was started without a confirmation of such lines. */
     public static final String REPEAT_UNCONFIRMED = "repeat_unconfirmed";
 
@@ -71,13 +68,14 @@ public record LineResult(
         CANCELLED,
         /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
-        /** The line is left out, or repeats an existing refund or an earlier line. {@link LineResult#state} says whether that refund is paid. */
+        /** The line is left out, repeats an existing refund or an earlier line, or was paid another way. {@link LineResult#state} says whether that refund is paid. */
         SKIPPED;
 
         /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */
         static Outcome of(String status) {
             return switch (status) {
                 case "succeeded" -> PAID;
+                case "paid_another_way" -> SKIPPED;
                 case "failed", "returned" -> FAILED;
                 case "cancelled" -> CANCELLED;
                 default -> needsPerson(WaitsFor.of(status)) ? NEEDS_PERSON : WAITING;

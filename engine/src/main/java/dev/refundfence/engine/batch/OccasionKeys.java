@@ -73,9 +73,8 @@ public final class OccasionKeys {
      */
     static boolean isRefundedUnderOtherKey(OperationKey key, PaymentBooks books) {
         return books.refunds().stream()
-                .filter(refund -> refund.isReportedToCallerAsPaid()
-                        || refund.paidAnotherWay()
-                        || !refund.state().isClosed())
+                .filter(refund ->
+                        refund.isReportedToCallerAsPaid() || !refund.state().isClosed())
                 .filter(refund -> !key.value().startsWith(SuccessorKeys.after(refund.operationKey())))
                 .anyMatch(refund -> haveSameOccasionAndItem(key.value(), refund.operationKey()));
     }

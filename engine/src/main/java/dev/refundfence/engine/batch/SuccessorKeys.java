@@ -5,7 +5,6 @@ import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +32,6 @@ final class SuccessorKeys {
     static boolean hasEndedUnpaid(RefundJobsRecord refund) {
         String code = refund.getFailureCode();
         return (refund.getState() == RefundState.FAILED || refund.getState() == RefundState.CANCELLED)
-                && !TransitionCause.PAID_ANOTHER_WAY.word().equals(code)
                 && !ProposalStatus.REJECTED.word().equals(code);
     }
 

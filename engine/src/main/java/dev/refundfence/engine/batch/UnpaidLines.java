@@ -84,14 +84,6 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED));
     }
 
-    boolean hasLineSetAside() {
-        return sql.fetchExists(
-                BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"),
-                BATCH_VERDICTS.BATCH_ID.eq(row.getId()),
-                BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED),
-                BATCH_VERDICTS.CODE.eq(LineResult.PAYMENT_CHANGED));
-    }
-
     /** This batch may be their corrected file. Only older rows are locked, so two batches never wait for each other. */
     private void recountEarlierBatches() {
         List<Long> earlier = sql.select(BATCHES.ID)
@@ -308,8 +300,9 @@ record UnpaidLines(DSLContext sql, BatchesRecord row) {
                 && (asksForAll(line)
                         ? PaymentTables.asksForAll(refund)
                         : refund.getAmountMinor().equals(checked.getAmountMinor()));
-        boolean isLater = Objects.requireNonNullElse(refund.getUploadedAt(), refund.getCreatedAt())
-                .isAfter(uploadedAt);
+        boolean isLater = refund.getBatchId() == null
+                ? refund.getCreatedAt().isAfter(uploadedAt)
+                : refund.getBatchId() > checked.getBatchId();
         boolean wasKeyTaken = LineResult.KEY_CONFLICT.equals(checked.getCode())
                 || LineResult.KEY_ENDED_UNPAID.equals(checked.getCode());
         return isSame || (isLater && !wasKeyTaken);

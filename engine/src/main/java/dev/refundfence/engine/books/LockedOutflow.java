@@ -508,10 +508,10 @@ public final class LockedOutflow {
         }
         // The payout of an open refund is in no sum of the balance, but is in the provider's total.
         if (isNewlyReversed()) {
-            payment.note(PaymentListener.Change.PAID_OUT);
+            payment.note(PaymentChange.PAID_OUT);
         }
         if (row.getSource() == ReportSource.UNCOLLECTED) {
-            payment.note(PaymentListener.Change.CAPTURE);
+            payment.note(PaymentChange.CAPTURE);
         }
         Long pays = row.getJobId();
         if (pays != null && (previous == null || pays.equals(rowAsLocked.getJobId()))) {

@@ -3,12 +3,12 @@ package dev.refundfence.engine.books;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.engine.books.PaymentListener.Change;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.WakeUps;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.sql.DuplicateKeyException;
@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -47,11 +46,6 @@ public final class LockedPayment {
     // The errors of FOR UPDATE NOWAIT on a locked row: 3572 in MySQL, and a lock-wait time-out in MariaDB.
     private static final Set<Integer> LOCK_BUSY_ERRORS = Set.of(3572, Transactions.LOCK_WAIT_TIMEOUT);
 
-    private static final PaymentListener LISTENER = ServiceLoader.load(
-                    PaymentListener.class, PaymentListener.class.getClassLoader())
-            .findFirst()
-            .orElseThrow();
-
     public final DSLContext sql;
 
     /** The payment's row. Changes to it are written before the commit. */
@@ -61,7 +55,7 @@ public final class LockedPayment {
     public final Instant lockedAt;
 
     private final StoredPayment asLocked;
-    private final Set<Change> changes = EnumSet.noneOf(Change.class);
+    private final Set<PaymentChange> changes = EnumSet.noneOf(PaymentChange.class);
     private boolean needsRecount;
 
     private LockedPayment(DSLContext sql, PaymentsRecord row, Instant lockedAt) {
@@ -235,7 +229,7 @@ public final class LockedPayment {
             PaymentReads.invalidateRunningReads(this);
         }
         copyRegistrationToRow(row, payment);
-        note(Change.REGISTRATION);
+        note(PaymentChange.REGISTRATION);
         markForRecount();
         flush();
         if (moves) {
@@ -252,10 +246,7 @@ public final class LockedPayment {
         Payment was = PaymentTables.toPayment(row);
         Payment moved = new Payment(caller, was.paymentId(), was.providerRef(), was.captured(), was.seller());
         PaymentsRecord before = row();
-        List<Instant> unpaidRequests = Stream.concat(
-                        Stream.of(row.getCreatedAt(), row.getFirstRefusedAt()).filter(Objects::nonNull),
-                        allBooks().refunds().stream().map(PaymentBooks.Refund::requestedAt))
-                .toList();
+
         row.setReadDueAt(null);
         row.setMarkedDisputed(false);
         replaceRegistration(was.asMovedAwayBy(resolutionId));
@@ -267,10 +258,7 @@ public final class LockedPayment {
             leftEarlier.replaceRegistration(moved);
         }
         LockedPayment target = lockExisting(sql, caller.value(), was.paymentId());
-        // The other caller may have been refused at any time since the registration, which nothing has recorded. If
-        // staff paid 25.00 in the provider's dashboard meanwhile, that caller's request for 30.00 must be checked as a
-        // possible double payment.
-        unpaidRequests.forEach(target::recordRefusalOfRequestMadeAt);
+
         target.setMarkedDisputed(before.getMarkedDisputed());
         // A read that began before the move finds the new row by the provider's id, and must not count as current.
         target.row.setReadVersion(Math.max(before.getReadVersion(), target.row.getReadVersion()) + 1);
@@ -289,21 +277,6 @@ public final class LockedPayment {
     /** Sets only the caller's flag. {@link Disputes#setDisputedByCaller} also discards running reads of the payment. */
     public void setMarkedDisputed(boolean disputed) {
         row.setMarkedDisputed(disputed);
-    }
-
-    /**
-     * Notes that a refund request for this payment is refused. A batch's line was requested when its file was uploaded. Returns false, and
-     * changes nothing, if an older request was refused.
-     */
-    public boolean recordRefusalOfRequestMadeAt(Instant requestedAt) {
-        if (row.getFirstRefusedAt() != null && !requestedAt.isBefore(row.getFirstRefusedAt())) {
-            return false;
-        }
-        row.setFirstRefusedAt(requestedAt);
-        if (!row.getPlain()) {
-            markForRecount();
-        }
-        return true;
     }
 
     /** The payment and its balance, as this transaction has left them so far. */
@@ -375,9 +348,9 @@ public final class LockedPayment {
             Cases.replaceStoredCases(sql, row, all.cases());
             PaymentTables.setBalance(row, all);
             needsRecount = false;
-            note(Change.RECORDS);
+            note(PaymentChange.RECORDS);
             if (row.getRefundedMinor() + row.getOutsideMinor() != asLocked.refundedMinor() + asLocked.outsideMinor()) {
-                note(Change.PAID_OUT);
+                note(PaymentChange.PAID_OUT);
             }
         }
         PaymentReads.pollWhileDisputed(this);
@@ -391,7 +364,7 @@ public final class LockedPayment {
     }
 
     /** Has the payment's waiting refunds decided again before the commit. A recount and a change of "disputed" do that unasked. */
-    public void note(Change change) {
+    public void note(PaymentChange change) {
         changes.add(change);
     }
 
@@ -399,17 +372,17 @@ public final class LockedPayment {
     public void noteCaptureChanged() {
         // A worker that is reading the payment now is not woken, so it must read again.
         PaymentReads.invalidateRunningReads(this);
-        note(Change.CAPTURE);
+        note(PaymentChange.CAPTURE);
     }
 
     private void beforeCommit() {
         flush();
         if (Disputes.isDisputed(row) != asLocked.disputed()) {
-            note(Change.DISPUTED);
+            note(PaymentChange.DISPUTED);
         }
         // Every open refund reserves its amount.
         if (!changes.isEmpty() && row.getReservedMinor() > 0) {
-            LISTENER.paymentChanged(this, Set.copyOf(changes));
+            WakeUps.paymentChanged(this, Set.copyOf(changes));
         }
     }
 }

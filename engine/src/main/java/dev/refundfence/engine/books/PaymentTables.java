@@ -4,17 +4,16 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
-import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -43,13 +42,6 @@ public final class PaymentTables {
     public static final Condition IS_APPROVED_SEND =
             REVIEW_RESOLUTIONS.RESOLUTION.eq(Resolution.SEND).and(REVIEW_RESOLUTIONS.APPROVED_BY.isNotNull());
 
-    private static final Field<Long> NEWEST_REFUND_SHOWN_TO_APPROVER = DSL.coalesce(
-                    DSL.field(DSL.select(DSL.max(REVIEW_RESOLUTIONS.NEWEST_ID_SHOWN_TO_APPROVER))
-                            .from(REVIEW_RESOLUTIONS)
-                            .where(REVIEW_RESOLUTIONS.JOB_ID.eq(REFUND_JOBS.ID))),
-                    REFUND_JOBS.NEWEST_CHECKED)
-            .as("newest_id_shown_to_approver");
-
     private static final Field<Boolean> NO_SEND_EXECUTED = aggregateOfSends(
                     "MIN(COALESCE(outcome, '') IN ('not_sent', 'declined'))", SQLDataType.BOOLEAN)
             .as("turned_away");
@@ -59,27 +51,21 @@ public final class PaymentTables {
             .as("last_unanswered_at");
 
     private static final List<Field<?>> REFUND_COLUMNS = List.of(
-            NEWEST_REFUND_SHOWN_TO_APPROVER,
             NO_SEND_EXECUTED,
             LAST_UNANSWERED_SEND_AT,
             REFUND_JOBS.ID,
             REFUND_JOBS.PAYMENT_ID,
             REFUND_JOBS.OPERATION_KEY,
-            REFUND_JOBS.REQUEST_HASH,
             REFUND_JOBS.AMOUNT_MINOR,
             REFUND_JOBS.CURRENCY,
-            REFUND_JOBS.CREATED_AT,
-            REFUND_JOBS.CLOSED_AT,
             REFUND_JOBS.BATCH_ID,
-            REFUND_JOBS.UPLOADED_AT,
-            REFUND_JOBS.FIRST_ASKED_AT,
-            REFUND_JOBS.CONFIRMED_OUTSIDE_MINOR,
+            REFUND_JOBS.APPROVED_DIGEST,
+            REFUND_JOBS.SEEN_MINOR,
             REFUND_JOBS.REQUESTED_BY,
             REFUND_JOBS.STATE,
             REFUND_JOBS.FIRST_SENT_AT,
             REFUND_JOBS.REFUSED,
             REFUND_JOBS.ENDED_UNPAID,
-            REFUND_JOBS.FAILURE_CODE,
             REFUND_JOBS.PROVIDER_REFUND_ID,
             REFUND_JOBS.MOVED_MINOR,
             REFUND_JOBS.MOVED_CURRENCY);
@@ -244,24 +230,21 @@ public final class PaymentTables {
                 .orderBy(OUTFLOWS.ID)
                 .fetch(Outflows::toOutflow);
 
-        // Omits operators' decisions on possible double payments (suspect_answers) , because a payment with only
-        // ordinary refunds has none.
-        return toBooks(payment, refunds, outflows, List.of(), PaymentBooks.ReadState.NOT_NEEDED)
+        return toBooks(sql, payment, refunds, outflows, PaymentBooks.ReadState.NOT_NEEDED)
                 .withStoredBalance(payment.getReservedMinor(), payment.getRefundedMinor());
     }
 
     private static PaymentBooks toBooks(
+            DSLContext sql,
             PaymentsRecord payment,
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
-            List<PaymentBooks.SameDebtAnswer> answers,
             PaymentBooks.ReadState read) {
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
-                payment.getFirstRefusedAt(),
+                Transactions.of(sql).duplicateThresholdPercent(),
                 refunds,
                 outflows,
-                answers,
                 PaymentBooks.SummedRefunds.NONE,
                 read);
     }
@@ -285,22 +268,16 @@ public final class PaymentTables {
                 .where(REFUND_JOBS.CALLER.eq(caller), REFUND_JOBS.PAYMENT_ID.in(ids))
                 .orderBy(REFUND_JOBS.ID)
                 .fetchGroups(REFUND_JOBS.PAYMENT_ID, PaymentTables::toRefund);
-        Map<String, List<PaymentBooks.SameDebtAnswer>> answers = sql.selectFrom(SUSPECT_ANSWERS)
-                .where(SUSPECT_ANSWERS.CALLER.eq(caller), SUSPECT_ANSWERS.PAYMENT_ID.in(ids))
-                .fetchGroups(
-                        SUSPECT_ANSWERS.PAYMENT_ID,
-                        row -> new PaymentBooks.SameDebtAnswer(
-                                row.getJobId(), row.getOutflowId(), row.getOtherJobId(), row.getPaid(), row.getAt()));
 
         Map<Payment.ProviderRef, PaymentBooks.ReadState> reads = PaymentReads.readRequestStates(sql, payments);
         return payments.stream()
                 .collect(Collectors.toMap(
                         PaymentsRecord::getPaymentId,
                         payment -> toBooks(
+                                sql,
                                 payment,
                                 refunds.getOrDefault(payment.getPaymentId(), List.of()),
                                 outflows.getOrDefault(payment.getPaymentId(), List.of()),
-                                answers.getOrDefault(payment.getPaymentId(), List.of()),
                                 reads.getOrDefault(providerRef(payment), PaymentBooks.ReadState.NOT_NEEDED))));
     }
 
@@ -315,51 +292,44 @@ public final class PaymentTables {
     }
 
     private static PaymentBooks.Refund toRefund(Record row) {
-        return toRefund(
-                row,
-                row.get(NEWEST_REFUND_SHOWN_TO_APPROVER),
-                Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)),
-                row.get(LAST_UNANSWERED_SEND_AT));
+        return toRefund(row, Boolean.TRUE.equals(row.get(NO_SEND_EXECUTED)), row.get(LAST_UNANSWERED_SEND_AT));
     }
 
     /** Converts a row of {@code refund_jobs}. {@link PaymentBooks.Refund} explains the other parameters. */
     // Column by column, because Record.into(REFUND_JOBS) searches slowly for every column that was not selected.
-    public static PaymentBooks.Refund toRefund(
-            Record row, @Nullable Long newestShown, boolean noSendExecuted, @Nullable Instant lastUnansweredAt) {
+    public static PaymentBooks.Refund toRefund(Record row, boolean noSendExecuted, @Nullable Instant lastUnansweredAt) {
         RefundState state = row.get(REFUND_JOBS.STATE);
         long amountMinor = row.get(REFUND_JOBS.AMOUNT_MINOR);
-        Long batchId = row.get(REFUND_JOBS.BATCH_ID);
+
         return new PaymentBooks.Refund(
                 row.get(REFUND_JOBS.ID),
                 row.get(REFUND_JOBS.OPERATION_KEY),
                 amountMinor,
-                row.get(REFUND_JOBS.CREATED_AT),
-                newestShown,
+                requester(row),
+                row.get(REFUND_JOBS.SEEN_MINOR),
                 state,
-                row.get(REFUND_JOBS.REQUESTED_BY) != null,
                 row.get(REFUND_JOBS.FIRST_SENT_AT) != null,
                 noSendExecuted,
                 lastUnansweredAt,
                 row.get(REFUND_JOBS.REFUSED),
                 row.get(REFUND_JOBS.ENDED_UNPAID),
-                TransitionCause.PAID_ANOTHER_WAY.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)),
                 state == RefundState.SUCCEEDED
                         ? new PaymentBooks.Booking(
                                 row.get(REFUND_JOBS.PROVIDER_REFUND_ID),
                                 Objects.requireNonNullElse(
                                         paidAmountToldToCaller(row),
-                                        new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))),
-                                row.get(REFUND_JOBS.CLOSED_AT))
-                        : null,
-                batchId == null
-                        ? null
-                        : new PaymentBooks.InBatch(
-                                batchId,
-                                row.get(REFUND_JOBS.UPLOADED_AT),
-                                row.get(REFUND_JOBS.FIRST_ASKED_AT),
-                                row.get(REFUND_JOBS.CONFIRMED_OUTSIDE_MINOR)),
-                asksForAll(row),
-                RefusalCode.BALANCE_CHANGED.word().equals(row.get(REFUND_JOBS.FAILURE_CODE)));
+                                        new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))))
+                        : null);
+    }
+
+    private static Requester requester(Record job) {
+
+        String operator = job.get(REFUND_JOBS.REQUESTED_BY);
+        Long batchId = job.get(REFUND_JOBS.BATCH_ID);
+        if (batchId != null) {
+            return new Requester.Batch(batchId, operator, job.get(REFUND_JOBS.APPROVED_DIGEST) != null);
+        }
+        return operator == null ? Requester.SHOP : new Requester.Operator(operator);
     }
 
     /** Whether the refund in this row of {@code refund_jobs} was requested as all that is left of its payment. */

@@ -79,7 +79,7 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
                             .toList());
         } catch (IllegalArgumentException e) {
             LOG.error("a payment at {} cannot be read: {}", query.provider(), e.getMessage());
-            return noAnswer(StopReason.REQUEST_CANNOT_BE_RENDERED);
+            return noAnswer(StopReason.REQUEST_INVALID);
         }
     }
 

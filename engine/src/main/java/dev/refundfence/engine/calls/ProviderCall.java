@@ -78,19 +78,17 @@ public final class ProviderCall {
     /** Sends or looks up the refund. Returns null if a newer claim has replaced this one. If recording the call throws, none is made. */
     @Nullable
     public ProviderOutcome make(Fence fence, NextAction kind) {
+        FencedCalls.PreparedRead prepared = kind == NextAction.SEND ? calls.prepareRead(fence) : null;
+        PaymentRead read =
+                prepared == null ? PaymentRead.NOT_READ : readPaymentPausingOnBadCredentials(prepared.query());
+        long readVersion = prepared == null ? 0 : prepared.readVersion();
+
         long started = nanoClock.getAsLong();
-        BeginAnswer answer =
-                calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> requestBody(send, PaymentRead.NOT_READ));
-        if (answer instanceof BeginAnswer.ReadFirst(PaymentQuery query, long readVersion)) {
-            PaymentRead read = readPaymentPausingOnBadCredentials(query);
-            started = nanoClock.getAsLong();
-            answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
-        }
+        BeginAnswer answer = calls.begin(fence, kind, read, readVersion, send -> requestBody(send, read));
         return switch (answer) {
             case BeginAnswer.Superseded superseded -> null;
             case BeginAnswer.AlreadyBegun begun -> new Unknown("already_begun");
-            case BeginAnswer.ReadFirst again ->
-                throw new IllegalStateException("begin-call was given the read that it asks for");
+
             case Refused refused -> new NotSent(refused.reason(), refused.note(), null);
             case Begun(SendRequest send) -> {
                 long number = unansweredSends.begin();
@@ -139,7 +137,7 @@ public final class ProviderCall {
         if (gateway.isRequestFor(send, stored)) {
             return stored;
         }
-        LOG.error("request_altered: sent_request does not match refund {}; nothing is sent", send.key());
+        LOG.error("request_invalid: sent_request does not match refund {}; nothing is sent", send.key());
         return null;
     }
 

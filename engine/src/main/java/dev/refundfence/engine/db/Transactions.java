@@ -44,7 +44,11 @@ public final class Transactions extends TransactionRunner {
         }
     };
 
+    /** The default of {@code refunds.duplicate-threshold-percent}. */
+    public static final int DEFAULT_DUPLICATE_THRESHOLD_PERCENT = 50;
+
     private final DataSource dataSource;
+    private final int duplicateThresholdPercent;
     private volatile int maxDeadlockTries = MAX_DEADLOCK_TRIES;
     private final Consumer<MetricEvent> listener;
     private final RecentCommits recentCommits = new RecentCommits();
@@ -55,10 +59,17 @@ public final class Transactions extends TransactionRunner {
     /**
      * {@code dataSource} must come from {@link Databases}, which sets the isolation level. {@code listener} is called outside
      * transactions, by many threads at once. Its exceptions are logged and ignored, so that metrics cannot break a refund.
+     *
+     * @param duplicateThresholdPercent from 0 to 100; see {@link #duplicateThresholdPercent()}
      */
-    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
+    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener, int duplicateThresholdPercent) {
         this.dataSource = dataSource;
         this.listener = listener;
+        this.duplicateThresholdPercent = duplicateThresholdPercent;
+    }
+
+    public Transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
+        this(dataSource, listener, DEFAULT_DUPLICATE_THRESHOLD_PERCENT);
     }
 
     public Transactions(DataSource dataSource) {
@@ -78,6 +89,11 @@ public final class Transactions extends TransactionRunner {
     /** This process's latest commits, remembered in order to notice when a failover or a restore has lost them. */
     public RecentCommits recentCommits() {
         return recentCommits;
+    }
+
+    /** The threshold of {@code DuplicateRule}. It is kept here because any transaction that changes a payment evaluates that rule. */
+    public int duplicateThresholdPercent() {
+        return duplicateThresholdPercent;
     }
 
     public static Transactions of(DSLContext sql) {

@@ -491,8 +491,6 @@ public final class Admissions implements Claims.RateLimiter {
                             REFUND_JOBS.CURRENCY,
                             REFUND_JOBS.ATTEMPT,
                             REFUND_JOBS.PERMITS,
-                            REFUND_JOBS.CREATED_AT,
-                            REFUND_JOBS.UPLOADED_AT,
                             PAYMENT_HAS_REFUNDED_MONEY)
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(queue.rowCondition(), REFUND_JOBS.DUE_AT.le(latestAdmissibleDueAt(queue)))
@@ -503,14 +501,13 @@ public final class Admissions implements Claims.RateLimiter {
                     .skipLocked()
                     .fetch(row -> {
                         RefundJobsRecord job = row.into(REFUND_JOBS);
-                        Duration waited = Duration.between(
-                                Objects.requireNonNullElse(job.getUploadedAt(), job.getCreatedAt()), limit.now());
+
                         int permits = switch (queue.lane()) {
                             case NO_CALL -> 0;
                             case LOOK_UP, POLL -> 1;
                             case RESEND, SINGLE, BULK ->
                                 SendRules.expectedRequests(
-                                        provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY), waited);
+                                        provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY));
                             case ADMITTED -> job.getPermits();
                         };
                         return new AdmittedRefund(
@@ -593,8 +590,7 @@ public final class Admissions implements Claims.RateLimiter {
             return null;
         }
         var permits = new Permits(
-                row.getProvider(),
-                SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds, Duration.ZERO));
+                row.getProvider(), SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds));
         if (provider.slotsToSkipQueue.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
             return null;
         }

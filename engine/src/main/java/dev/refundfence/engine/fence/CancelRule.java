@@ -5,83 +5,41 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.List;
-import java.util.Set;
 
 /**
- * Cancels refunds that were never sent, or that wait after a refusal. After a data loss, "never sent" may be wrong. The cancel is still
- * allowed, so that callers can repeat a lost one; if the refund proves to be paid, operators get a case.
+ * Callers, operators and batches can cancel any refund that cannot have been paid. After a data loss, we may be wrong about that. The
+ * cancel is still allowed, so that callers can repeat a lost one; if the refund proves to be paid, operators get a case.
  */
 public final class CancelRule {
 
-    /** The refusals after which a refund is sent again without a decision about it, when their cause has ended. */
-    private static final Set<ReviewReason> REFUSALS_THAT_PASS = EnumSet.of(
-            ReviewReason.PAYMENT_DISPUTED,
-            ReviewReason.NOT_CAPTURED,
-            ReviewReason.INSUFFICIENT_BALANCE,
-            ReviewReason.SELLER_BALANCE_LOW);
-
     private CancelRule() {}
 
-    /**
-     * Whether the refund's caller can cancel it: it {@linkplain #canCancel was never sent}, or it {@linkplain #waitsAfterRefusal waits
-     * after a refusal} and no report says that it was paid.
-     */
-    public static boolean canCallerCancel(LockedRefund refund) {
-        return canCancel(refund)
-                || (waitsAfterRefusal(refund)
-                        && (refund.state() == RefundState.READY || isUnpaidInReview(refund))
-                        && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
-                        && refund.history().unread().isEmpty());
+    /** False if the refund was never sent, if the provider has declined every send, or if it has proven that the refund failed. */
+    public static boolean maySendHavePaid(LockedRefund refund) {
+
+        if (refund.facts().undeclinedSendsThatMayHaveArrived().isEmpty()) {
+            return false;
+        }
+
+        // A proven failure counts once RefundPolicy has accepted it. Until then, another send may still arrive and pay.
+        ReviewReason review = refund.row.getReviewReason();
+        boolean isStillLookedUp = review == ReviewReason.OUTCOME_UNKNOWN
+                || (refund.row.getNextAction() == NextAction.RECONCILE
+                        && (review == null || review == ReviewReason.DATA_LOSS));
+        return isStillLookedUp || !refund.history().hasRetryableFailure();
     }
 
-    /**
-     * Whether the provider has certainly paid nothing, and the refund only waits to be sent again. For example, PayPal refuses 30.00 for a
-     * dispute, and the shop gives a voucher. Unless the shop can cancel, the 30.00 are paid too when the dispute is won.
-     */
-    public static boolean waitsAfterRefusal(LockedRefund refund) {
-        RefundHistory history = refund.history();
-        ReviewReason reason = refund.row.getReviewReason();
-        boolean isSendNext = refund.row.getNextAction() == NextAction.SEND;
-        // A review after a call for any other reason, such as an unknown outcome, is for operators to end.
-        boolean awaitsSend = refund.state() == RefundState.MANUAL_REVIEW
-                ? REFUSALS_THAT_PASS.contains(reason)
-                        || (isSendNext && (reason == ReviewReason.DATA_LOSS || isLastCallUnsent(history)))
-                : isSendNext;
-        return awaitsSend
-                && REFUSALS_THAT_PASS.contains(history.reviewReasonOfLastRefusal())
-                && !history.mayCurrentKeyHavePaid();
-    }
-
-    private static boolean isLastCallUnsent(RefundHistory history) {
-        return !history.claims().isEmpty() && history.claims().getLast().call().isUnsent();
-    }
-
-    /** Whether the refund is ready or in review, and no request to pay it can have gone to the provider. */
+    /** Whether the refund is ready or in review, no send can have paid it, and no report says that it was paid. */
     public static boolean canCancel(LockedRefund refund) {
-        return (refund.state() == RefundState.READY || isUnpaidInReview(refund))
-                && refund.row.getFirstSentAt() == null
-                && !EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history());
+        return (refund.state() == RefundState.READY || refund.state() == RefundState.MANUAL_REVIEW)
+                && !maySendHavePaid(refund)
+                && refund.history().unread().isEmpty()
+                && refund.outflows().stream().noneMatch(Outflow::lowersBalance);
     }
 
-    /**
-     * An unsent refund in review may be paid all the same. For example, an operator has found that a dashboard refund paid its 30.00, and
-     * awaits the approval. Told "cancelled", the caller might give a voucher on top.
-     */
-    private static boolean isUnpaidInReview(LockedRefund refund) {
-        return refund.state() == RefundState.MANUAL_REVIEW
-                && refund.outflows().stream().noneMatch(Outflow::lowersBalance)
-                && Collections.disjoint(
-                        refund.unrejectedProposals(),
-                        List.of(Resolution.ALREADY_PAID, Resolution.CONFIRM_SUCCEEDED, Resolution.PAID_ANOTHER_WAY));
-    }
-
-    /** Closes the refund as cancelled. Check {@link #canCancel} or {@link #canCallerCancel} first. */
+    /** Closes the refund as cancelled. Check {@link #canCancel} first. */
     public static void cancel(LockedRefund refund) {
         boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
         cancel(refund, isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller());
@@ -89,16 +47,14 @@ public final class CancelRule {
 
     /** Like the other {@code cancel}. The refund's history names {@code actor} as the one who has cancelled it. */
     public static void cancel(LockedRefund refund, String actor) {
-        if (refund.state() == RefundState.MANUAL_REVIEW) {
-            refund.sql
-                    .update(REVIEW_RESOLUTIONS)
-                    .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
-                    .where(
-                            REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
-                            REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
-                    .execute();
-        }
-        String why = refund.row.getFirstSentAt() == null ? "no send was begun" : "the provider has refused its send";
+        refund.sql
+                .update(REVIEW_RESOLUTIONS)
+                .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
+                .where(
+                        REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
+                        REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
+                .execute();
+        String why = refund.row.getFirstSentAt() == null ? "no send was begun" : "no send has paid";
         new UnclaimedRefund(refund, actor, why).cancel();
     }
 
@@ -115,7 +71,7 @@ public final class CancelRule {
         return completeRequestedCancel(refund);
     }
 
-    /** Cancels the refund if its batch is cancelled and it was never sent. Returns whether it did. */
+    /** Cancels the refund if its batch is cancelled and it cannot have been paid. Returns whether it did. */
     static boolean completeRequestedCancel(LockedRefund refund) {
         boolean due = refund.history().isCancelRequested() && canCancel(refund);
         if (due) {

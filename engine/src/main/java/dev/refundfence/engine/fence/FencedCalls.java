@@ -1,5 +1,8 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.db.MetricEvent;
@@ -8,10 +11,12 @@ import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.BeginAnswer.Begun;
 import dev.refundfence.engine.types.BeginAnswer.Refused;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.SendRequest;
@@ -65,14 +70,40 @@ public final class FencedCalls {
         this.maxClaimToCallDelay = maxClaimToCallDelay;
     }
 
+    /** How to read a payment at its provider, and the payment's version before that read. */
+    public record PreparedRead(PaymentQuery query, long readVersion) {}
+
+    /**
+     * The read that must precede this claim's send. Null if the provider cannot show a payment's refunds, or if the claim has ended. Takes
+     * no lock.
+     */
+    public @Nullable PreparedRead prepareRead(Fence fence) {
+        return transactions.read(sql -> {
+            var rows = sql.select(REFUND_JOBS, PAYMENTS)
+                    .from(REFUND_JOBS)
+                    .join(PAYMENTS)
+                    .on(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
+                    .where(
+                            REFUND_JOBS.ID.eq(fence.jobId()),
+                            REFUND_JOBS.CLAIM_ID.eq(fence.claimId().toString()))
+                    .fetchOne();
+            ProviderContract contract = rows == null ? null : contractIfAccountConfigured(rows.value1());
+            if (rows == null || contract == null || !contract.canReadRefundsOfPayment()) {
+                return null;
+            }
+
+            PaymentsRecord payment = rows.value2();
+            return new PreparedRead(
+                    SendFactsReader.paymentQuery(sql, rows.value1(), payment), payment.getReadVersion());
+        });
+    }
+
     /**
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for {@link FencedWrites} to act on.
      *
-     * <p>If the answer is {@code ReadFirst}, nothing was stored: fetch the payment from the provider, and call this again with the answer.
-     *
-     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} in the first call
-     * @param readVersion the version from the {@code ReadFirst} answer; {@code read} is ignored if the payment's version has changed since
+     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ}  if there was no read
+     * @param readVersion the version from {@link #prepareRead}; {@code read} is ignored if the payment's version has changed since
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse
      */
@@ -99,11 +130,6 @@ public final class FencedCalls {
             SendFacts facts = SendFactsReader.read(
                     refund, contractIfAccountConfigured(refund.row), maxClaimToCallDelay, read, readVersion);
             Refused refusal = SendRules.findReasonToStop(facts);
-            if (refusal != null && refusal.reason() == StopReason.PAYMENT_UNREAD && read.equals(PaymentRead.NOT_READ)) {
-                return TransactionResult.rollBack(new BeginAnswer.ReadFirst(
-                        SendFactsReader.paymentQuery(refund, facts.payment().refundWithoutPayment()),
-                        refund.payment.row().getReadVersion()));
-            }
 
             if (refusal != null) {
                 return stopCall(claimed, refusal, read);
@@ -122,10 +148,13 @@ public final class FencedCalls {
             text = request.apply(refund.sendRequest());
         } catch (IllegalArgumentException e) {
             LOG.error("job {} cannot be sent: {}", refund.row.getId(), e.getMessage());
-            return stopCall(claimed, new Refused(StopReason.REQUEST_CANNOT_BE_RENDERED), read);
+            return stopCall(claimed, new Refused(StopReason.REQUEST_INVALID), read);
         }
         if (text == null) {
-            return stopCall(claimed, new Refused(StopReason.REQUEST_ALTERED), read);
+            return stopCall(
+                    claimed,
+                    new Refused(StopReason.REQUEST_INVALID, "the stored request does not match the refund"),
+                    read);
         }
 
         return claimed.beginSend(text) ? TransactionResult.commit(new Begun(refund.sendRequest())) : superseded();

@@ -91,7 +91,7 @@ public final class FencedWrites {
                 throw taken;
             }
             Decision review = new Decision.ManualReview(
-                    ReviewReason.AMBIGUOUS_LOOKUP,
+                    ReviewReason.OUTCOME_UNKNOWN,
                     Decision.Explanation.because("the provider's refund belongs to another refund already"));
             answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
         }
@@ -255,6 +255,10 @@ public final class FencedWrites {
                 row.setFailureCode(toStoredFailureCode(code));
                 yield claimed.endClaim(TransitionCause.FAILED, worker, code);
             }
+            case Decision.PaidByChargeback paid -> {
+                refund.markAsPaidAnotherWay(TransitionCause.DISPUTE_LOST);
+                yield claimed.endClaim(TransitionCause.DISPUTE_LOST, worker, paid.text());
+            }
             case Decision.ManualReview(ReviewReason decided, Decision.Explanation why) -> {
                 boolean lacksFunds =
                         decided == ReviewReason.INSUFFICIENT_BALANCE || decided == ReviewReason.SELLER_BALANCE_LOW;
@@ -381,14 +385,8 @@ public final class FencedWrites {
         return refund.payment.origin(send ? ReportSource.SEND : ReportSource.LOOKUP, grade, failureIsFinal);
     }
 
-    /**
-     * The provider's failure code as it is stored: truncated, and with a prefix if it is {@code paid_another_way}, which is our own code
-     * for a refund that operators have paid outside this system.
-     */
     static String toStoredFailureCode(String code) {
-        return Truncate.text(
-                code.equals(TransitionCause.PAID_ANOTHER_WAY.word()) ? "provider_" + code : code,
-                MAX_FAILURE_CODE_LENGTH);
+        return Truncate.text(code, MAX_FAILURE_CODE_LENGTH);
     }
 
     private static void setPendingReasonAndRefundId(RefundJobsRecord row, Decision.Explanation why) {

@@ -74,13 +74,6 @@ public final class Holds {
                 SentFields.hashOfPresentValues(row)));
     }
 
-    /** Holds a new refund for approval before its row is inserted. {@code requestedBy}: the requesting operator; null for a caller. */
-    public static void requireApproval(RefundJobsRecord row, @Nullable String requestedBy) {
-        row.setApprovalRequired(true);
-        row.setRequestedBy(requestedBy);
-        holdNewRefund(row, HoldReason.APPROVAL);
-    }
-
     /** Holds a new refund before its row is inserted. */
     public static void holdNewRefund(RefundJobsRecord row, HoldReason hold) {
         setHold(row, hold, row.getCreatedAt());
@@ -170,11 +163,7 @@ public final class Holds {
         // possible.
         return lacksApproval || disputed
                 ? SendRules.findHold(
-                        allBooks == null ? refund.books() : allBooks,
-                        row.getId(),
-                        refund.facts(),
-                        lacksApproval,
-                        disputed)
+                        allBooks == null ? refund.books() : allBooks, refund.facts(), lacksApproval, disputed)
                 : null;
     }
 }

@@ -20,7 +20,7 @@ import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.ProposalStatus;
-import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.SendRequest;
@@ -210,13 +210,30 @@ public final class LockedRefund {
         return isOfOurSend && payout.status().isConfirmedOnlyByOperators() ? payout.reference() : null;
     }
 
-    /** What operators have proposed in the refund's present review, and neither applied nor rejected. */
-    List<Resolution> unrejectedProposals() {
-        return sql.select(REVIEW_RESOLUTIONS.RESOLUTION)
-                .from(REVIEW_RESOLUTIONS)
-                .where(REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()), REVIEW_RESOLUTIONS.ATTEMPT.eq(row.getAttempt()))
-                .and(REVIEW_RESOLUTIONS.STATUS.in(ProposalStatus.WAITING, ProposalStatus.OUTDATED))
-                .fetch(REVIEW_RESOLUTIONS.RESOLUTION);
+    /** Whether an operator has proposed a decision about the refund that nobody has approved, rejected or replaced. */
+    boolean hasWaitingProposal() {
+        return sql.fetchExists(
+                REVIEW_RESOLUTIONS,
+                REVIEW_RESOLUTIONS.JOB_ID.eq(row.getId()),
+                REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING));
+    }
+
+    /** Stores operators' answer that the refund is owed in addition to this much external money, in minor units. */
+    public void saveSeen(long seenMinor) {
+        row.setSeenMinor(Math.max(row.getSeenMinor(), seenMinor));
+        saveSchedule();
+        payment.markForRecount();
+    }
+
+    /**
+     * Prepares the row for the state {@code paid_another_way}. All present external money counts as seen, so a case opens if some of it
+     * comes back, or if much more leaves.
+     */
+    void markAsPaidAnotherWay(TransitionCause how) {
+        PaymentBooks books = payment.allBooks();
+        row.setSeenMinor(
+                books.duplicateRule().externalTo(books.refund(row.getId())).minor());
+        row.setFailureCode(how.word());
     }
 
     boolean hasOutflows() {

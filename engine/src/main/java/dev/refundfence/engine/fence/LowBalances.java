@@ -41,8 +41,8 @@ public final class LowBalances {
     private static final List<WaitsFor> LOW_BALANCE_WAITS =
             Stream.concat(MERCHANT_WAITS.stream(), SELLER_WAITS.stream()).toList();
 
-    // A refund stays in review while an operator's decision on it awaits approval, because the decision may close the
-    // refund or record that it was paid in another way.
+    // A refund stays in review while an operator's decision on it awaits approval. The gate would stop it anyway, and
+    // the decision could then no longer be approved.
     private static final Condition IS_REFUSED_AND_UNDECIDED = REFUND_JOBS
             .STATE
             .eq(RefundState.MANUAL_REVIEW)

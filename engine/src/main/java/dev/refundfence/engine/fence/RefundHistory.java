@@ -159,11 +159,11 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The refund as an entry in {@link PaymentBooks}. Passes null for what its approver was shown and for the time of its unanswered sends:
-     * the rules need those only to find duplicates among a payment's refunds, a check that they skip if {@link PaymentBooks#isPlain}.
+     * The refund as an entry in {@link PaymentBooks}. Leaves out the time of its unanswered sends, which only the rules for the
+     * payment's other refunds need.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), null);
+        return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !maySendHavePaid(), null);
     }
 
     boolean wasInReview() {

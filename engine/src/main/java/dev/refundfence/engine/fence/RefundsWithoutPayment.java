@@ -3,8 +3,6 @@ package dev.refundfence.engine.fence;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.fence.rules.SendFacts;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
@@ -21,8 +19,8 @@ import org.jooq.impl.DSL;
  */
 public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
 
-    /** All such refunds of the job's merchant account, whatever their amount. */
-    public static RefundsWithoutPayment ofAnyAmount(DSLContext sql, RefundJobsRecord job) {
+    /** All such refunds of the job's merchant account. */
+    public static RefundsWithoutPayment ofAccount(DSLContext sql, RefundJobsRecord job) {
         return new RefundsWithoutPayment(
                 sql,
                 Outflows.ofAccount(job.getProvider(), job.getProviderAccount(), OutflowKind.REFUND)
@@ -32,28 +30,8 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                         .and(OUTFLOWS.NEXT_LOOK_UP_AT.isNotNull()));
     }
 
-    /**
-     * Whether sending {@code refund} could duplicate a refund whose payment is unknown, and if so, whether the send must wait. Normally
-     * only refunds of the same or an unknown amount are considered. All are if somebody had a reason to refund by hand, for example after a
-     * failure or a manual review.
-     */
-    static SendFacts.RefundWithoutPayment checkBeforeSend(
-            LockedRefund refund, PaymentBooks books, ProviderContract contract, Instant askedAt) {
-        boolean mayBePaidByHand =
-                books.hasUnpaidRequestOrOutsideOutflow() || refund.history().wasInReview();
-
-        RefundsWithoutPayment all = ofAnyAmount(refund.sql, refund.row);
-        Condition hasSameOrUnknownAmount =
-                OUTFLOWS.AMOUNT_MINOR.eq(refund.row.getAmountMinor()).or(OUTFLOWS.AMOUNT_MINOR.isNull());
-        RefundsWithoutPayment candidates = mayBePaidByHand
-                ? all
-                : new RefundsWithoutPayment(refund.sql, all.condition.and(hasSameOrUnknownAmount));
-        if (!refund.sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_provider_payment"), candidates.condition)) {
-            return SendFacts.RefundWithoutPayment.NONE;
-        }
-        return candidates.mustWaitForTheirPaymentIds(contract, askedAt)
-                ? SendFacts.RefundWithoutPayment.AWAITED
-                : SendFacts.RefundWithoutPayment.LISTED;
+    boolean exist() {
+        return sql.fetchExists(OUTFLOWS.forceIndex("ix_outflows_provider_payment"), condition);
     }
 
     /**
@@ -68,6 +46,10 @@ public record RefundsWithoutPayment(DSLContext sql, Condition condition) {
                 ? OUTFLOWS.HINTED_AT.gt(askedAt.minus(contract.lookup().visibilityDelay()))
                 : DSL.noCondition();
         return contract.lookup().findsRefundsMadeElsewhere()
-                && sql.fetchExists(OUTFLOWS, condition, OUTFLOWS.OVERDUE.isFalse(), mayBeUnlisted);
+                && sql.fetchExists(
+                        OUTFLOWS.forceIndex("ix_outflows_provider_payment"),
+                        condition,
+                        OUTFLOWS.OVERDUE.isFalse(),
+                        mayBeUnlisted);
     }
 }

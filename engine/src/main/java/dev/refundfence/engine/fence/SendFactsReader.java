@@ -1,15 +1,21 @@
 package dev.refundfence.engine.fence;
 
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.fence.rules.RefundFacts;
 import dev.refundfence.engine.fence.rules.SendFacts;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.PaymentQuery;
@@ -17,9 +23,11 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +56,14 @@ final class SendFactsReader {
         RefundFacts.Call claim = history.claims().getLast().call();
         boolean isSend = claim.kind() == NextAction.SEND;
         PaymentBooks books = refund.books();
+        PaymentBooks.Refund own = books.refund(row.getId());
+        boolean mayOtherRefundBeUnderWay = isSend
+                && contract != null
+                && (books.mayOtherUnpaidRefundStillBePaid(own, contract, claim.claimedAt())
+                        || RefundsWithoutPayment.ofAccount(refund.sql, row)
+                                .mustWaitForTheirPaymentIds(contract, claim.claimedAt()));
+        boolean isReadOutdated = read instanceof PaymentRead.Described
+                && readVersion != refund.payment.row().getReadVersion();
         return new SendFacts(
                 history.now(),
                 contract,
@@ -61,22 +77,17 @@ final class SendFactsReader {
                                 ? !history.unread().isEmpty()
                                 : EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())),
                 new SendFacts.Refund(
-                        row.getId(),
                         facts,
                         Holds.lacksApproval(refund),
-                        history.isCancelRequested(),
-                        row.getApprovalRequired() || history.wasInReview(),
-                        history.wasInReview() ? overruledStopReasons(refund) : Set.of()),
-                new SendFacts.Payment(
+                        history.wasInReview() && refund.hasWaitingProposal(),
+                        history.isCancelRequested()),
+                new PayoutFacts(
                         books,
+                        own,
                         Disputes.isDisputed(refund.payment.row()),
-                        isSend && contract != null
-                                ? RefundsWithoutPayment.checkBeforeSend(refund, books, contract, claim.claimedAt())
-                                : SendFacts.RefundWithoutPayment.NONE,
-                        read instanceof PaymentRead.Described
-                                        && readVersion != refund.payment.row().getReadVersion()
-                                ? PaymentRead.NOT_READ
-                                : read));
+                        mayOtherRefundBeUnderWay,
+                        isReadOutdated ? PaymentRead.NOT_READ : read,
+                        history.wasInReview() ? overruledStopReasons(refund) : Set.of()));
     }
 
     /**
@@ -105,13 +116,30 @@ final class SendFactsReader {
      * query omits the refunded total that we expect, so that all refunds are listed. Equal totals could hide that refund, if another of the
      * same amount has failed meanwhile.
      */
-    static PaymentQuery paymentQuery(LockedRefund refund, SendFacts.RefundWithoutPayment withoutPayment) {
-        Long known = withoutPayment == SendFacts.RefundWithoutPayment.NONE
-                ? refund.books().confirmedRefundedMinor()
-                : null;
-        SendRequest send = refund.sendRequest();
-        return PaymentTables.toPayment(refund.payment.row())
-                .query(refund.row.getAmountMinor(), send.providerKey(), known)
+    static PaymentQuery paymentQuery(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
+
+        Long known =
+                RefundsWithoutPayment.ofAccount(sql, job).exist() ? null : confirmedRefundedMinor(sql, job, payment);
+        SendRequest send = Jobs.sendRequest(job, payment);
+        return PaymentTables.toPayment(payment)
+                .query(job.getAmountMinor(), send.providerKey(), known)
                 .withCallerFields(send.callerFields());
+    }
+
+    /** The refunds that the provider has confirmed, and that no report puts in doubt. One statement reads them, so no lock is needed. */
+    private static long confirmedRefundedMinor(DSLContext sql, RefundJobsRecord job, PaymentsRecord payment) {
+
+        if (payment.getPlain() && payment.getReservedMinor().equals(job.getAmountMinor())) {
+            return payment.getRefundedMinor();
+        }
+        return sql.select(DSL.coalesce(DSL.sum(OUTFLOWS.AMOUNT_MINOR), BigDecimal.ZERO))
+                .from(OUTFLOWS.forceIndex("ix_outflows_payment"))
+                .where(Outflows.ofPayment(payment.getCaller(), payment.getPaymentId()))
+                .and(OUTFLOWS.KIND.eq(OutflowKind.REFUND))
+                .and(OUTFLOWS.STATE.eq(OutflowState.CONFIRMED))
+                .and(OUTFLOWS.PROVEN.isNotNull())
+                .and(OUTFLOWS.HINT.isNull())
+                .and(OUTFLOWS.CURRENCY.eq(payment.getCurrency()))
+                .fetchSingle(sum -> sum.value1().longValue());
     }
 }

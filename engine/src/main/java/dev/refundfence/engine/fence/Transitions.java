@@ -6,7 +6,7 @@ import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.PaymentListener.Change;
+import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.MetricEvent;
@@ -49,6 +49,7 @@ public final class Transitions {
         }
         setStateAndDependentColumns(row, transition.to(), row.getCreatedAt());
         row.setRefused(cause == TransitionCause.REFUSED);
+        row.setEndedUnpaid(cause == TransitionCause.CANCELLED);
         row.setId(sql.insertInto(REFUND_JOBS)
                 .set(row)
                 .returningResult(REFUND_JOBS.ID)
@@ -59,9 +60,8 @@ public final class Transitions {
         appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
-            // An operator's refund may duplicate one that the calling service asked for, so recheck all of the
-            // payment's refunds.
-            if (row.getRequestedBy() != null) {
+            // This refund is external money to the payment's other requesters.
+            if (row.getRequestedBy() != null || row.getBatchId() != null || !payment.canLoadRefundsAsSum()) {
                 payment.markForRecount();
             }
         }
@@ -88,7 +88,7 @@ public final class Transitions {
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
             refund.row.setRefused(false);
-            refund.payment.note(Change.RECORDS);
+            refund.payment.note(PaymentChange.RECORDS);
         }
         // The provider's replies and webhooks count as evaluated once the refund leaves RUNNING or closes. If one still
         // needs the provider's confirmation, the query for that stays scheduled in the table outflows.
@@ -114,7 +114,7 @@ public final class Transitions {
     private static @Nullable WaitsFor followUp(LockedRefund refund, TransitionCause cause) {
         String code = refund.row.getFailureCode();
         if (refund.state() == RefundState.RETURNED) {
-            return TransitionCause.PAID_ANOTHER_WAY.word().equals(code) ? null : WaitsFor.Simple.RETURNED;
+            return WaitsFor.Simple.RETURNED;
         }
         boolean isNewsToOperators = cause == TransitionCause.FAILED
                 || (cause == TransitionCause.CANCELLED

@@ -74,7 +74,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
     }
 
-    /** Ends the review with a send, because the suspected duplicate paid for something else. */
+    /** Ends the review with a send, because the possible duplicate paid for something else. */
     public void sendAsAlsoOwed() {
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
     }
@@ -89,7 +89,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.CONFIRM_SUCCEEDED);
     }
 
-    /** Closes the refund as unpaid. A succeeded refund loses its booking. */
+    /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
         // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
@@ -97,7 +97,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
             cancel();
             return;
         }
-        if (refund.state() == RefundState.SUCCEEDED) {
+        if (row.getMovedMinor() != null) {
             Outflows.clearPayoutMarkOfRefund(refund.sql, row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
@@ -108,14 +108,14 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     }
 
     /** Closes the refund because a bank transfer has paid the customer. */
-    public void closeAsPaidAnotherWay() {
-        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
-        move(TransitionCause.PAID_ANOTHER_WAY);
+    public void closeAfterManualPayout() {
+        refund.markAsPaidAnotherWay(TransitionCause.MANUAL_PAYOUT);
+        move(TransitionCause.MANUAL_PAYOUT);
     }
 
     /** Closes the refund because other money, such as a dashboard refund, has paid the customer. */
     public void closeAsAlreadyPaid() {
-        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
+        refund.markAsPaidAnotherWay(TransitionCause.ALREADY_PAID);
         move(TransitionCause.ALREADY_PAID);
     }
 

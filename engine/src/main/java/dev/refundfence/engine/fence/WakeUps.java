@@ -6,17 +6,16 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.PaymentListener;
+import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.SameDebt;
 import dev.refundfence.engine.db.DatabaseClock;
+import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.schema.tables.records.RefundAttemptsRecord;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -39,17 +38,17 @@ import org.jooq.impl.DSL;
  *
  * <p>For example, 70.00 of 100.00 were refunded in the dashboard, so a refund of 50.00 is in review as {@code exceeds_refundable}. The
  * 70.00 come back. The transaction that stores the return ends the review, and the 50.00 are due. Being due is no right to send: every
- * row of {@link SendRules} is checked again, under a new fence. Stateless.
+ * row of {@link SendRules} is checked again, under a new fence.
  */
-public final class WakeUps implements PaymentListener {
-    /** A cause that keeps coming back must not keep its refund out of the operators' sight. */
-    private static final int MAX_REVIEWS_ENDED_UNASKED = 3;
+public final class WakeUps {
 
-    @Override
-    public void paymentChanged(LockedPayment payment, Set<Change> changes) {
+    private WakeUps() {}
+
+    /** Runs just before the commit, after the balance is written. Changes no money. {@code changes} is not empty. */
+    public static void paymentChanged(LockedPayment payment, Set<PaymentChange> changes) {
         boolean disputed = Disputes.isDisputed(payment.row());
         // A dispute holds even a refund that only waits in the queue. So does a correction, which voids approvals.
-        boolean mayHoldAny = disputed || changes.contains(Change.REGISTRATION);
+        boolean mayHoldAny = disputed || changes.contains(PaymentChange.REGISTRATION);
         Map<Long, WaitsFor> waiting = payment.sql
                 .select(REFUND_JOBS.ID, REFUND_JOBS.WAITS_FOR)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_payment"))
@@ -75,17 +74,17 @@ public final class WakeUps implements PaymentListener {
     }
 
     /** The books are read once, and only a refund whose wait may be over is loaded. */
-    private record ChangedPayment(LockedPayment payment, Set<Change> changes, PaymentBooks books, boolean disputed) {
+    private record ChangedPayment(
+            LockedPayment payment, Set<PaymentChange> changes, PaymentBooks books, boolean disputed) {
         void decideAgain(long id, WaitsFor wait) {
-            SameDebt sameDebt = books.sameDebt(books.refund(id));
+
             if (wait instanceof WaitsFor.Review(ReviewReason reason)) {
-                if (mayReviewBeOver(reason, sameDebt)) {
-                    endReviewIfCauseIsGone(LockedRefund.lock(payment.sql, id), reason);
-                }
+                endReviewIfCauseIsGone(id, reason);
                 return;
             }
-            boolean mayStopBeOver = wait instanceof WaitsFor.Stopped(StopReason reason) && mayBeOver(reason, sameDebt);
-            if (mayStopBeOver || mayHoldChange(wait, sameDebt)) {
+
+            boolean mayStopBeOver = wait instanceof WaitsFor.Stopped(StopReason reason) && mayBeOver(reason, id);
+            if (mayStopBeOver || mayHoldChange(wait)) {
                 LockedRefund refund = LockedRefund.lock(payment.sql, id);
                 if (!Holds.setOrLift(refund, books) && mayStopBeOver) {
                     makeDue(refund);
@@ -95,40 +94,40 @@ public final class WakeUps implements PaymentListener {
 
         /** A worker has stopped its send, and is about to write a wait or a review. Under its fence, the stop becomes "check again". */
         void replaceOutdatedStop(RefundAttemptsRecord claim) {
-            if (mayBeOver(claim.getStopReason(), books.sameDebt(books.refund(claim.getJobId())))) {
+            if (mayBeOver(claim.getStopReason(), claim.getJobId())) {
                 var fence = new Fence(
                         claim.getJobId(), new Attempt(claim.getAttempt()), UUID.fromString(claim.getClaimId()));
                 ClaimedRefund claimed = Objects.requireNonNull(ClaimedRefund.lock(payment.sql, fence));
-                var checkAgain =
-                        new BeginAnswer.Refused(StopReason.PAYMENT_UNREAD, "the payment has changed since its check");
+                var checkAgain = new BeginAnswer.Refused(StopReason.STALLED, "the payment has changed since its check");
                 if (!claimed.stopCall(checkAgain, Duration.ZERO)) {
                     throw claimed.refund.changedUnderLock();
                 }
             }
         }
 
-        private boolean mayHoldChange(WaitsFor wait, SameDebt sameDebt) {
-            if (changes.contains(Change.REGISTRATION)) {
+        private boolean mayHoldChange(WaitsFor wait) {
+
+            if (changes.contains(PaymentChange.REGISTRATION)) {
                 return true;
             }
             if (!(wait instanceof WaitsFor.Held(HoldReason hold))) {
                 return disputed;
             }
-            return switch (hold) {
-                case APPROVAL -> sameDebt.hasLostDisputeSinceAcceptance();
-                case DISPUTED -> !disputed || sameDebt.hasLostDisputeSinceAcceptance();
-            };
+            return books.isWhollyChargedBack() || (hold == HoldReason.DISPUTED && !disputed);
         }
 
-        /** Our records answer for their own stops. What the provider has shown, only another read of the payment can answer. */
-        private boolean mayBeOver(StopReason reason, SameDebt sameDebt) {
-            boolean isRegisteredAnew = changes.contains(Change.REGISTRATION);
+        /** The gate says whether our records still stop the refund. What the provider has shown, only another read can tell. */
+        private boolean mayBeOver(StopReason reason, long refundId) {
+
+            boolean isRegisteredAnew = changes.contains(PaymentChange.REGISTRATION);
             return switch (reason) {
-                case DISPUTED -> !disputed;
-                case OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, REFUNDED_OUTSIDE ->
-                    !SendRules.stopsByBooks(sameDebt).contains(reason);
-                case REFUNDS_UNEXPLAINED -> isRegisteredAnew || changes.contains(Change.PAID_OUT);
-                case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(Change.CAPTURE);
+                case DISPUTED, OTHER_MONEY_UNCONFIRMED, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE ->
+                    books.isWhollyChargedBack()
+                            || SendRules.findReasonsToStop(PayoutFacts.ofRecords(books, refundId, disputed)).stream()
+                                    .noneMatch(stop -> stop.reason() == reason);
+                case DECISION_UNAPPROVED -> true;
+                case REFUNDS_UNEXPLAINED -> isRegisteredAnew || changes.contains(PaymentChange.PAID_OUT);
+                case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(PaymentChange.CAPTURE);
                 case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> isRegisteredAnew;
                 // Also CAPTURED_LESS: a caller that gave the payment in the wrong unit has probably done so for the
                 // refund too.
@@ -136,45 +135,36 @@ public final class WakeUps implements PaymentListener {
             };
         }
 
-        private boolean mayReviewBeOver(ReviewReason review, SameDebt sameDebt) {
-            Predicate<StopReason> leadsToReview =
-                    stop -> SendRules.consequence(stop).review() == review;
-            return SendRules.stopsByBooks(sameDebt).stream().noneMatch(leadsToReview)
-                    && Stream.of(StopReason.values()).filter(leadsToReview).anyMatch(stop -> mayBeOver(stop, sameDebt));
-        }
+        private void endReviewIfCauseIsGone(long id, ReviewReason review) {
 
-        private void endReviewIfCauseIsGone(LockedRefund refund, ReviewReason review) {
-            SameDebt sameDebt = books.sameDebt(books.refund(refund.row.getId()));
-            List<RefundHistory.Claim> claims = refund.history().claims();
-            StopReason stop = claims.isEmpty() ? null : claims.getLast().call().stopReason();
-            boolean isRefusalOver = isRefusalOver(refund.history(), review, sameDebt);
-            if ((isRefusalOver || (stop != null && mayBeOver(stop, sameDebt)))
-                    && mayReviewBeOver(review, sameDebt)
-                    && claims.stream()
-                                    .filter(RefundHistory.Claim::endedInReview)
-                                    .count()
-                            <= MAX_REVIEWS_ENDED_UNASKED
-                    && !mayBePaidAnotherWay(refund, sameDebt)) {
+            Predicate<StopReason> isCauseThatMayBeOver =
+                    stop -> SendRules.consequence(stop).review() == review && mayBeOver(stop, id);
+            if (!mayDeclineBeOver(review) && Stream.of(StopReason.values()).noneMatch(isCauseThatMayBeOver)) {
+                return;
+            }
+
+            LockedRefund refund = LockedRefund.lock(payment.sql, id);
+            RefundHistory history = refund.history();
+            StopReason stop = history.claims().isEmpty()
+                    ? null
+                    : history.claims().getLast().call().stopReason();
+            boolean isDeclineOver = mayDeclineBeOver(review)
+                    && review == history.reviewReasonOfLastRefusal()
+                    && !history.mayCurrentKeyHavePaid();
+
+            // The gate would stop a refund with a waiting proposal anyway, and the proposal could then no longer be
+            // approved.
+            if ((isDeclineOver || (stop != null && isCauseThatMayBeOver.test(stop))) && !refund.hasWaitingProposal()) {
                 new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed")
-                        .resume(isRefusalOver ? NextAction.SEND : refund.row.getNextAction());
+                        .resume(isDeclineOver ? NextAction.SEND : refund.row.getNextAction());
             }
         }
 
-        /** For example, the provider has refused 30.00 twice for a dispute that we heard of only later, and that dispute is now won. */
-        private boolean isRefusalOver(RefundHistory history, ReviewReason review, SameDebt sameDebt) {
-            boolean isAnswered = review == ReviewReason.PAYMENT_DISPUTED
-                    ? changes.contains(Change.DISPUTED) || sameDebt.hasLostDisputeSinceAcceptance()
-                    : review == ReviewReason.NOT_CAPTURED && changes.contains(Change.CAPTURE);
-            return isAnswered && review == history.reviewReasonOfLastRefusal() && !history.mayCurrentKeyHavePaid();
-        }
-
-        private boolean mayBePaidAnotherWay(LockedRefund refund, SameDebt sameDebt) {
-            return !sameDebt.refundsToAnswerBeforeLeavingReview().isEmpty()
-                    // Operators who have mistyped a transfer of 30.00 dismiss it, and then record the right one.
-                    || books.outflows().stream()
-                            .anyMatch(outflow -> outflow.kind() == OutflowKind.TRANSFER && !outflow.lowersBalance())
-                    // A proposal lapses when the facts change, but its author may know of a voucher.
-                    || !refund.unrejectedProposals().isEmpty();
+        /** For example, the provider has declined 30.00 twice for a dispute that we heard of only later, and that dispute is now won. */
+        private boolean mayDeclineBeOver(ReviewReason review) {
+            return review == ReviewReason.PAYMENT_DISPUTED
+                    ? changes.contains(PaymentChange.DISPUTED) || books.isWhollyChargedBack()
+                    : review == ReviewReason.NOT_CAPTURED && changes.contains(PaymentChange.CAPTURE);
         }
     }
 

@@ -33,26 +33,31 @@ public final class Cancellations {
         this.transactions = transactions;
     }
 
-    /** Cancels a refund if {@link CancelRule#canCallerCancel} allows it. Idempotent, also after a {@link CommitUnknownException}. */
+    /**
+     * Cancels a refund if {@link CancelRule#canCancel} allows it. For an unknown key it leaves a tombstone ({@link OperationKeys}).
+     * Idempotent, also after a {@link CommitUnknownException}.
+     */
     public CancelAnswer cancel(RefundKey key) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
+            OperationKeys.tryToTake(sql, key);
+
             LockedRefund refund = LockedRefund.lock(sql, key);
-            return refund == null ? TransactionResult.rollBack(new NotFound()) : cancel(refund, CancelRule::cancel);
+            return refund == null
+                    ? TransactionResult.commit(new CancelAnswer.CancelledBeforeRequest())
+                    : cancel(refund, CancelRule::cancel);
         });
     }
 
     /**
-     * Like {@link #cancel}, for an operator, and with an entry in the audit log. Finds only a single refund that an operator has
-     * requested, because a caller must be able to rely on its own.
+     * Like {@link #cancel}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets no
+     * tombstone.
      */
     public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
-            if (refund == null
-                    || refund.row().getRequestedBy() == null
-                    || refund.row().getBatchId() != null) {
+            if (refund == null) {
                 return TransactionResult.rollBack(new NotFound());
             }
             if (!refund.state().isClosed()) {
@@ -64,7 +69,7 @@ public final class Cancellations {
     }
 
     private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, Consumer<LockedRefund> close) {
-        if (!CancelRule.canCallerCancel(refund)) {
+        if (!CancelRule.canCancel(refund)) {
             return TransactionResult.rollBack(answerWhenNotCancellable(refund));
         }
         close.accept(refund);
@@ -76,7 +81,7 @@ public final class Cancellations {
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
-        return refund.row().getFirstSentAt() == null || CancelRule.waitsAfterRefusal(refund)
+        return !CancelRule.maySendHavePaid(refund)
                 ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
                 : new AlreadyBegun(status);
     }

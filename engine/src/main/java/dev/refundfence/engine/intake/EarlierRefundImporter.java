@@ -264,7 +264,7 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         return !match.shouldBeDeclared()
                 && !match.reference().equals(refund.providerRefundId())
-                && (books.balance().reserved() > 0 || books.hasUnpaidRequest());
+                && books.refunds().stream().anyMatch(requested -> requested.state() != RefundState.SUCCEEDED);
     }
 
     /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */

@@ -6,7 +6,7 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.PaymentListener.Change;
+import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -108,7 +108,7 @@ public final class PaymentIntake {
         }
         changed |= history != null && EarlierRefundImporter.importDeclared(locked, history);
         if (changed) {
-            locked.note(Change.REGISTRATION);
+            locked.note(PaymentChange.REGISTRATION);
         }
         return locked.snapshot();
     }

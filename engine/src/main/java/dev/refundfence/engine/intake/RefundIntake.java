@@ -5,10 +5,11 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.AllThatIsLeft;
+import dev.refundfence.engine.books.rules.DuplicateRule;
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
@@ -25,6 +26,7 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.refund.AcceptAnswer;
@@ -34,6 +36,7 @@ import dev.refundfence.refund.AcceptAnswer.Conflict;
 import dev.refundfence.refund.AcceptAnswer.Refused;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
@@ -113,19 +116,19 @@ public final class RefundIntake {
      * amount from our records; {@link RefundRequests} asks the provider first. Idempotent, also after a {@link CommitUnknownException}.
      */
     public AcceptAnswer accept(ValidRefundRequest request) {
-        return accept(request, null);
+        return accept(request, Requester.SHOP);
     }
 
     /**
-     * As {@link #accept(ValidRefundRequest)}. {@code operator}: the person who asks, and whose request a second operator must approve unless
-     * it is within the {@link AloneLimits}; null if the caller (the calling service) asks.
+     * As {@link #accept(ValidRefundRequest)}, for the shop or an operator. A second operator must approve an operator's request, unless it
+     * is within the {@link AloneLimits}.
      */
-    public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
-        return logAnswerAndRecordRefusal(request, operator, storeOrReplay(request, operator));
+    public AcceptAnswer accept(ValidRefundRequest request, Requester requester) {
+        return logAnswer(request, storeOrReplay(request, requester));
     }
 
     /** Refuses a request whose payment could not be registered or read. If the same request is stored already, returns that instead. */
-    public AcceptAnswer refuse(ValidRefundRequest request, @Nullable String operator, Refused refusal) {
+    public AcceptAnswer refuse(ValidRefundRequest request, Refused refusal) {
         AcceptAnswer answer = transactions.read(sql -> {
             AcceptAnswer stored = replayIfStored(sql, request);
             // A key conflict is not reported: the stored refund may be the same request, with the payment under another
@@ -135,7 +138,7 @@ public final class RefundIntake {
             }
             return namesAnotherSeller(sql, request) ? new Conflict(request.hash(), request.hash()) : stored;
         });
-        return logAnswerAndRecordRefusal(request, operator, answer);
+        return logAnswer(request, answer);
     }
 
     /** False after a correction of the payment, because the key's first request may have named the seller as it was before. */
@@ -153,8 +156,7 @@ public final class RefundIntake {
         return transactions.read(sql -> Jobs.find(sql, key) != null);
     }
 
-    private AcceptAnswer logAnswerAndRecordRefusal(
-            ValidRefundRequest request, @Nullable String operator, AcceptAnswer answer) {
+    private AcceptAnswer logAnswer(ValidRefundRequest request, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
             LOG.warn(
@@ -169,29 +171,9 @@ public final class RefundIntake {
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
         }
-        // After a refusal, somebody may pay the customer another way while the caller asks again, so the payment
-        // records the refusal for the check against double payments. That includes a caller's repeat of an operator's
-        // unpaid request, which may yet be rejected.
-        // A request that has seen another balance leaves no such record, because it probably repeats a paid refund.
-        if (operator == null
-                && (answer instanceof Conflict
-                        || (answer instanceof Refused refused && refused.code() != RefusalCode.BALANCE_CHANGED)
-                        || repeatsUnpaidOperatorRequest(request, answer))) {
-            recordFirstRefusalTime(request.key().caller().value(), request.paymentId());
-        }
+
         transactions.report(new MetricEvent.RefundRequested(answer));
         return answer;
-    }
-
-    /**
-     * Records when a request for this payment was first refused. From then on, money that leaves the payment may have paid that request,
-     * and is checked as a possible double payment. Ignores an unknown payment.
-     */
-    private void recordFirstRefusalTime(String caller, String paymentId) {
-        transactions.write(sql -> {
-            LockedPayment payment = LockedPayment.lock(sql, caller, paymentId);
-            return payment != null && payment.recordRefusalOfRequestMadeAt(payment.lockedAt);
-        });
     }
 
     /**
@@ -211,7 +193,7 @@ public final class RefundIntake {
                 // The provider may know of a further capture, so it is asked before the balance decides anything.
                 RefusalCode unfit = payment == null ? null : balanceRefusal(payment, request);
                 AcceptAnswer stored = unfit == null
-                        ? store(sql, payment, request, null, null).value()
+                        ? store(sql, payment, request, Requester.SHOP, 0).value()
                         : replayableRefusal(unfit, false);
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
@@ -227,52 +209,20 @@ public final class RefundIntake {
         return null;
     }
 
-    /** Whether the caller has repeated the key of an operator's unpaid request, which operators can still reject or withdraw. */
-    private boolean repeatsUnpaidOperatorRequest(ValidRefundRequest request, AcceptAnswer answer) {
-        return answer instanceof AlreadyAccepted
-                && transactions.read(
-                        sql -> isUnpaidOperatorRequest(Objects.requireNonNull(Jobs.find(sql, request.key()))));
-    }
-
-    public static boolean isUnpaidOperatorRequest(RefundJobsRecord stored) {
-        return stored.getRequestedBy() != null && stored.getState() != RefundState.SUCCEEDED;
-    }
-
-    /**
-     * What applies to all lines of a started batch.
-     *
-     * @param operator the operator who uploaded it; null if the caller did
-     * @param isApproved whether an approver has approved the batch, and with it each of its refunds
-     */
-    public record BatchTerms(
-            long id, Instant uploadedAt, @Nullable String operator, boolean isApproved) {}
-
-    /**
-     * A batch line, with the provider's id of its payment and the id of that payment's newest refund (or 0), both as they were when the
-     * file was validated. {@link PaymentBooks.InBatch} explains the last two parameters.
-     */
-    public record BatchRequest(
-            ValidRefundRequest request,
-            Payment.ProviderRef providerRef,
-            @Nullable String seller,
-            long newestRefundIdAtCheck,
-            @Nullable Instant firstAskedAt,
-            @Nullable Long confirmedOutsideMinor) {}
-
-    private record BatchContext(BatchTerms terms, BatchRequest line) {}
-
     /**
      * Accepts a batch's line in the given transaction. A refusal is not stored, so that a corrected file can use the same key. After a
      * refusal for the daily limit, the transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another
      * payment takes the key meanwhile.
+     *
+     * @param confirmedMinor the external money that somebody has confirmed in the batch's preview, in minor units
      */
-    public AcceptAnswer acceptBatchLine(DSLContext sql, BatchTerms batch, BatchRequest line) {
-        ValidRefundRequest request = line.request();
+    public AcceptAnswer acceptBatchLine(
+            DSLContext sql, ValidRefundRequest request, Requester.Batch batch, long confirmedMinor) {
+
         LockedPayment payment = lockPayment(sql, request);
         AcceptAnswer answer = Objects.requireNonNullElseGet(
                 replayIfStored(sql, request),
-                () -> store(sql, payment, request, batch.operator(), new BatchContext(batch, line))
-                        .value());
+                () -> store(sql, payment, request, batch, confirmedMinor).value());
         Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
         return answer;
     }
@@ -285,9 +235,11 @@ public final class RefundIntake {
      */
     public @Nullable Refused previewLineRefusal(
             ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
-        Refused invalid = RequestValidation.firstError(
-                request, payment, payment == null ? null : contracts.apply(payment.getProvider()));
-        if (invalid != null || payment == null) {
+        if (payment == null) {
+            return RequestValidation.unknownPayment(request);
+        }
+        Refused invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
+        if (invalid != null) {
             return invalid;
         }
         RefusalCode refusal = balanceRefusal(
@@ -344,7 +296,7 @@ public final class RefundIntake {
         return refusal;
     }
 
-    /** What {@link #accept(ValidRefundRequest, String)} would answer now to an operator's request. Leaves no row, log line or metric. */
+    /** What {@link #accept(ValidRefundRequest, Requester)} would answer now to an operator's request. Leaves no row, log line or metric. */
     public AcceptAnswer preview(ValidRefundRequest request, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
@@ -352,7 +304,8 @@ public final class RefundIntake {
             AcceptAnswer stored = replayIfStored(sql, request);
             return stored != null
                     ? stored
-                    : store(sql, payment, request, operator, null).value();
+                    : store(sql, payment, request, new Requester.Operator(operator), 0)
+                            .value();
         });
     }
 
@@ -361,11 +314,11 @@ public final class RefundIntake {
         return LockedPayment.lock(sql, request.key().caller().value(), request.paymentId());
     }
 
-    private AcceptAnswer storeOrReplay(ValidRefundRequest request, @Nullable String operator) {
+    private AcceptAnswer storeOrReplay(ValidRefundRequest request, Requester requester) {
         try {
-            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, operator, null));
+            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester, 0));
         } catch (DuplicateKeyException taken) {
-            // The key is looked for only after the insert has failed, which saves a query for every new request.
+            // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
             if (answer == null) {
                 throw taken;
@@ -431,7 +384,7 @@ public final class RefundIntake {
      * is accepted regardless of the balance, and is looked up. For example, a payment of 100.00 is refunded in full, and the request is repeated
      * to a database that has only seen the webhook. Nothing is left, but "failed" would tell the caller that the customer is unpaid.
      */
-    public @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {
+    private @Nullable Long findAlreadySentMinor(DSLContext sql, PaymentsRecord payment, RefundKey key) {
         ProviderContract contract = contracts.apply(payment.getProvider());
         return contract == null
                 ? null
@@ -439,154 +392,242 @@ public final class RefundIntake {
                         sql, payment, contract.key().keyOf(key));
     }
 
-    /** A request with its amount. {@code refusalOfAll}: why "all" has no amount; the request then has the captured one, for its record. */
-    private record Resolved(
-            ValidRefundRequest request, @Nullable RefusalCode refusalOfAll) {}
+    /** A request with its amount, and why the payment's balance does not allow it; {@code refusal} is null if it does. */
+    private record Sized(
+            ValidRefundRequest request, @Nullable RefusalCode refusal) {}
 
-    /** Works out the amount of a single request for all that is left. A batch's line has the amount that its preview has shown. */
-    private static Resolved resolveAll(LockedPayment payment, ValidRefundRequest request) {
+    /** A batch's line for all that is left already has the amount that its preview has shown. */
+    private static Sized checkBalance(
+            LockedPayment payment, ValidRefundRequest request, Requester requester, @Nullable Long alreadySentMinor) {
+
+        boolean lacksAmount = request.all() && !(requester instanceof Requester.Batch);
+        if (alreadySentMinor != null) {
+            return new Sized(lacksAmount ? request.asAll(alreadySentMinor) : request, null);
+        }
+        return lacksAmount ? resolveAll(payment, request) : new Sized(request, balanceRefusal(payment, request));
+    }
+
+    /** Works out the amount of a request for all that is left. A refused one gets the seen or the captured amount, for its record. */
+    private static Sized resolveAll(LockedPayment payment, ValidRefundRequest request) {
+
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
         if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
             long seen = Objects.requireNonNull(request.seenRefundableMinor());
-            return new Resolved(request.asAll(seen > 0 && seen < captured ? seen : captured), null);
+            return new Sized(request.asAll(seen > 0 && seen < captured ? seen : captured), RefusalCode.BALANCE_CHANGED);
         }
-        PaymentBooks books = payment.books();
-        long left = allThatIsLeft(payment.sql, row, books);
 
+        PaymentBooks books = payment.books();
         if (AllThatIsLeft.isUndecided(books, Disputes.isDisputed(row))) {
-            return new Resolved(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
+            return new Sized(request.asAll(captured), RefusalCode.BALANCE_UNDECIDED);
         }
+        long left = allThatIsLeft(payment.sql, row, books);
         return left == 0
-                ? new Resolved(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
-                : new Resolved(request.asAll(left), null);
+                ? new Sized(request.asAll(captured), RefusalCode.EXCEEDS_REFUNDABLE)
+                : new Sized(request.asAll(left), null);
     }
 
     /**
      * Validates and stores one request. A result that says "roll back" has written nothing, unless it is a refusal for the daily limit.
+     *
+     * @param payment null if it is not registered
      */
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql,
-            @Nullable LockedPayment locked,
+            @Nullable LockedPayment payment,
             ValidRefundRequest asked,
-            @Nullable String operator,
-            @Nullable BatchContext batch) {
-        Long alreadySentMinor = locked == null ? null : findAlreadySentMinor(sql, locked.row(), asked.key());
-        Resolved resolved = new Resolved(asked, null);
-        if (asked.all() && batch == null && locked != null) {
-            resolved = alreadySentMinor == null
-                    ? resolveAll(locked, asked)
-                    : new Resolved(asked.asAll(alreadySentMinor), null);
+            Requester requester,
+            long confirmedMinor) {
+
+        if (payment == null) {
+            return refuseWithoutStoring(sql, asked, RequestValidation.unknownPayment(asked));
         }
-        ValidRefundRequest request = resolved.request();
-        ProviderContract contract =
-                locked == null ? null : contracts.apply(locked.row().getProvider());
-        Refused invalid = RequestValidation.firstError(request, locked == null ? null : locked.row(), contract);
+
+        Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), asked.key());
+        Sized sized = checkBalance(payment, asked, requester, alreadySentMinor);
+        ValidRefundRequest request = sized.request();
+        Refused unstored = findRefusalThatLeavesKeyFree(payment, sized, requester);
+        if (unstored != null) {
+            return refuseWithoutStoring(sql, request, unstored);
+        }
+
+        RefundJobsRecord row = newRow(request, payment, requester);
+        if (!OperationKeys.tryToTake(sql, request.key())) {
+            AcceptAnswer repeat = replayIfStored(sql, request);
+            return repeat != null ? TransactionResult.rollBack(repeat) : storeCancelled(payment, row);
+        }
+        if (sized.refusal() != null) {
+            return storeRefusal(payment, row, requester, sized.refusal(), request.all());
+        }
+
+        row.setSeenMinor(
+                requester instanceof Requester.Batch ? confirmedMinor : seenMinor(payment, request, requester));
+        return storeAccepted(payment, row, request, requester, alreadySentMinor != null);
+    }
+
+    private @Nullable Refused findRefusalThatLeavesKeyFree(LockedPayment payment, Sized sized, Requester requester) {
+
+        PaymentsRecord row = payment.row();
+        Refused invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
+        RefusalCode refusal = sized.refusal();
         if (invalid != null) {
-            return refuseWithoutStoring(sql, request, invalid);
+            return invalid;
         }
-        LockedPayment payment = Objects.requireNonNull(locked);
-        if (batch != null
-                && !(payment.providerRef().equals(batch.line().providerRef())
-                        && Objects.equals(
-                                payment.row().getSeller(), batch.line().seller()))) {
-            String message =
-                    "payment_id: its registration was corrected after the batch's check; upload the line again";
-            return refuseWithoutStoring(sql, request, new Refused(RefusalCode.PAYMENT_CONFLICT, message));
+        if (refusal == null) {
+            return limits.refuseIfAloneOverLimit(sized.request());
         }
-        boolean hasSeenOtherBalance =
-                request.hasSeenOtherBalanceThan(StoredPayment.of(payment.row()).refundableMinor());
-        RefusalCode refusal = resolved.refusalOfAll();
-        if (refusal == null && alreadySentMinor == null) {
-            refusal = balanceRefusal(payment, request);
+        if (requester instanceof Requester.Batch) {
+            return batchLineRefusal(refusal, row, 0);
         }
-        if (refusal == null
-                && request.amount().minor() > StoredPayment.of(payment.row()).refundableMinor()) {
+        return refusal.isStoredAsFailedRefund()
+                ? null
+                : replayableRefusal(refusal, sized.request().all());
+    }
+
+    /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
+    private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
+            DSLContext sql, ValidRefundRequest request, Refused refusal) {
+        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
+    }
+
+    /** For a request whose cancel has arrived first. */
+    private static TransactionResult<AcceptAnswer> storeCancelled(LockedPayment payment, RefundJobsRecord row) {
+
+        Transitions.insert(payment, row, TransitionCause.CANCELLED);
+        // If a send that the database has lost paid this key, operators get a case.
+        LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
+        OrphanMatcher.matchByProviderKey(refund);
+        return TransactionResult.commit(new AlreadyAccepted(refund.status()));
+    }
+
+    private static TransactionResult<AcceptAnswer> storeRefusal(
+            LockedPayment payment, RefundJobsRecord row, Requester requester, RefusalCode refusal, boolean isForAll) {
+
+        if (requester instanceof Requester.Operator(String name)) {
+            audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "refused: " + refusal.word());
+        }
+        row.setFailureCode(refusal.word());
+        Transitions.insert(payment, row, TransitionCause.REFUSED);
+        return TransactionResult.commit(
+                refusal == RefusalCode.BALANCE_CHANGED
+                        ? refusalWithBalance(payment)
+                        : replayableRefusal(refusal, isForAll));
+    }
+
+    /** The external money that a single request has seen: all of it if it knows the balance, and else the shop's declared history. */
+    private static long seenMinor(LockedPayment payment, ValidRefundRequest request, Requester requester) {
+
+        if (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum()) {
+            return 0;
+        }
+
+        PaymentBooks books = payment.allBooks();
+        DuplicateRule.ExternalMoney external = books.duplicateRule().externalTo(requester);
+        if (request.all() || request.seenRefundableMinor() != null) {
+            return external.minor();
+        }
+        return requester instanceof Requester.Shop
+                ? books.sumMinor(
+                        external.outflows().stream().filter(Outflow::isHistory).toList())
+                : 0;
+    }
+
+    private TransactionResult<AcceptAnswer> storeAccepted(
+            LockedPayment payment,
+            RefundJobsRecord row,
+            ValidRefundRequest request,
+            Requester requester,
+            boolean isAlreadySent) {
+
+        if (row.getAmountMinor() > StoredPayment.of(payment.row()).refundableMinor()) {
             payment.markForRecount();
         }
-        if (refusal != null && batch != null) {
-            return refuseWithoutStoring(sql, request, batchLineRefusal(refusal, payment.row(), 0));
+
+        Approval approval = decideApproval(payment, row, request, requester);
+        row.setApprovalRequired(approval != Approval.NOT_NEEDED);
+        if (approval == Approval.GIVEN) {
+            row.setApprovedDigest(Holds.approvalDigest(row, payment.row()));
         }
-        if (refusal != null && !refusal.isStoredAsFailedRefund()) {
-            return refuseWithoutStoring(sql, request, replayableRefusal(refusal, request.all()));
-        }
-        Refused tooLarge = refusal != null ? null : limits.refuseIfAloneOverLimit(request);
-        if (tooLarge != null) {
-            return refuseWithoutStoring(sql, request, tooLarge);
-        }
-        RefundJobsRecord row = newRow(request, payment, Objects.requireNonNull(contract));
-        // An operator may ask under the caller's key without knowing its metadata. The caller's own request is then a
-        // repeat.
-        boolean lacksCallersMetadata =
-                operator != null && request.extras().metadata().isEmpty();
-        SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
-        boolean isAlone = operator != null
-                && batch == null
-                && refusal == null
-                && knowsOtherMoney(request, payment)
-                && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
-        if (operator != null && batch == null) {
-            OperatorActions.record(
-                    sql,
-                    new OperatorActions.Action(
-                            operator,
-                            isAlone ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
-                            OperatorActions.ActionTarget.refund(row),
-                            refusal == null ? null : "refused: " + refusal.word(),
-                            row.getReason()));
-        }
-        if (refusal != null) {
-            row.setFailureCode(refusal.word());
-            row.setRequestedBy(operator);
-            Transitions.insert(payment, row, TransitionCause.REFUSED);
-            return TransactionResult.commit(
-                    hasSeenOtherBalance ? refusalWithBalance(payment) : replayableRefusal(refusal, request.all()));
-        }
-        boolean needsApproval = operator != null
-                || needsApproval(
-                        payment.row(),
-                        request.amount().minor(),
-                        () -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment.row()));
-        boolean awaitsApproval =
-                needsApproval && !isAlone && (batch == null || !batch.terms().isApproved());
-        if (batch != null) {
-            setBatchColumns(row, payment.row(), batch, needsApproval);
-        }
-        if (isAlone) {
-            setApprovedByRequester(row, payment, operator);
-        }
-        if (awaitsApproval) {
-            Holds.requireApproval(row, operator);
+        if (approval == Approval.AWAITED) {
+            Holds.holdNewRefund(row, HoldReason.APPROVAL);
         } else if (Disputes.isDisputed(payment.row())) {
             Holds.holdNewRefund(row, HoldReason.DISPUTED);
-        } else if (batch == null && operator == null && alreadySentMinor == null) {
-            queueOrStartWorkflow(sql, row, payment.row());
+        } else if (requester instanceof Requester.Shop && !isAlreadySent) {
+            startWorkflowIfNothingWaits(payment.sql, row, payment.row());
         }
+
         Transitions.insert(payment, row, TransitionCause.ACCEPTED);
-        if (awaitsApproval) {
+        if (approval == Approval.AWAITED) {
             Holds.requestSendApproval(payment, row);
         }
-        if (alreadySentMinor != null) {
-            LockedRefund refund = LockedRefund.lock(sql, row.getId());
+        RefundStatus status = Jobs.status(row, row.getCreatedAt());
+        if (isAlreadySent) {
+            LockedRefund refund = LockedRefund.lock(payment.sql, row.getId());
             OrphanMatcher.matchByProviderKey(refund);
-            row = refund.row();
+            status = refund.status();
         }
 
         // An operator's request is added to the daily total only when it may be sent, so that requests which nobody
         // approves cannot use up a caller's daily limit.
-        boolean countsNow = batch != null || operator == null || isAlone;
-        Refused overLimit = countsNow ? limits.tryAddToDailyTotal(sql, request, row.getCreatedAt()) : null;
+        Refused overLimit = requester instanceof Requester.Operator && approval == Approval.AWAITED
+                ? null
+                : limits.tryAddToDailyTotal(payment.sql, request, row.getCreatedAt());
         return overLimit == null
-                ? TransactionResult.commit(
-                        new Accepted(Jobs.status(row, row.getCreatedAt()), row.getProviderKey(), row.getCreatedAt()))
+                ? TransactionResult.commit(new Accepted(status, row.getProviderKey(), row.getCreatedAt()))
                 : TransactionResult.rollBack(overLimit);
+    }
+
+    private enum Approval {
+        NOT_NEEDED,
+        /** By the batch's approver, or by an operator who may act alone. A later correction of the payment voids it. */
+        GIVEN,
+        AWAITED
+    }
+
+    /** Also counts an operator's request against the limits for acting alone, and writes it to the audit log. */
+    private Approval decideApproval(
+            LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request, Requester requester) {
+
+        if (requester instanceof Requester.Operator(String name)) {
+            boolean isAlone = knowsOtherMoney(request, payment)
+                    && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
+            audit(
+                    payment,
+                    row,
+                    name,
+                    isAlone ? OperatorActions.Kind.REFUND_ALONE : OperatorActions.Kind.REQUEST_REFUND,
+                    null);
+            return isAlone ? Approval.GIVEN : Approval.AWAITED;
+        }
+
+        boolean isNeeded = requester.operatorName() != null
+                || needsApproval(
+                        payment.row(),
+                        row.getAmountMinor(),
+                        () -> PaymentTables.sumNeedingNoApprovalMinor(payment.sql, payment.row()));
+        if (!isNeeded) {
+            return Approval.NOT_NEEDED;
+        }
+        return requester instanceof Requester.Batch batch && batch.isApproved() ? Approval.GIVEN : Approval.AWAITED;
+    }
+
+    private static void audit(
+            LockedPayment payment,
+            RefundJobsRecord row,
+            String operator,
+            OperatorActions.Kind kind,
+            @Nullable String detail) {
+        OperatorActions.record(
+                payment.sql,
+                new OperatorActions.Action(
+                        operator, kind, OperatorActions.ActionTarget.refund(row), detail, row.getReason()));
     }
 
     /**
      * Whether the requester knows what else has left the payment, which an approver would be shown. For example, a script that asks for
      * 20.00 twice under two keys has not seen the first refund, so the second waits for an approver. Nor does a balance of zero tell what
      * else was asked for, as when a dispute has taken all of the payment. And nobody knows it while a refund is in review: if 30.00 are
-     * stuck there and the customer calls, another 35.00 may pay the same debt.
+     * stuck there and the customer calls, another 35.00 may be for the same thing.
      */
     private static boolean knowsOtherMoney(ValidRefundRequest request, LockedPayment payment) {
         long refundableMinor = StoredPayment.of(payment.row()).refundableMinor();
@@ -594,21 +635,6 @@ public final class RefundIntake {
                 && (request.seenRefundableMinor() != null
                         || refundableMinor == payment.row().getCapturedMinor())
                 && payment.allBooks().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
-    }
-
-    /**
-     * Stores the refund like a line of an approved batch. So a later correction of its payment voids this approval too, and the check
-     * before its send stops it for any refund that is accepted later.
-     */
-    private static void setApprovedByRequester(RefundJobsRecord row, LockedPayment payment, @Nullable String operator) {
-        row.setRequestedBy(operator);
-        row.setLane(Lane.SINGLE);
-        row.setApprovalRequired(true);
-        row.setApprovedDigest(Holds.approvalDigest(row, payment.row()));
-        row.setNewestChecked(payment.allBooks().refunds().stream()
-                .mapToLong(PaymentBooks.Refund::id)
-                .max()
-                .orElse(0));
     }
 
     /** The first answer to a request that has seen another balance. It names the true balance, and what has lowered it. */
@@ -632,29 +658,8 @@ public final class RefundIntake {
                         + "; " + ADVICE_AFTER_BALANCE_CHANGED);
     }
 
-    private static void setBatchColumns(
-            RefundJobsRecord row, PaymentsRecord payment, BatchContext batch, boolean needsApproval) {
-        row.setBatchId(batch.terms().id());
-        row.setUploadedAt(batch.terms().uploadedAt());
-        row.setFirstAskedAt(batch.line().firstAskedAt());
-        row.setConfirmedOutsideMinor(batch.line().confirmedOutsideMinor());
-        row.setRequestedBy(batch.terms().operator());
-        row.setLane(Lane.BULK);
-        row.setApprovalRequired(needsApproval);
-        if (batch.terms().isApproved()) {
-            row.setApprovedDigest(Holds.approvalDigest(row, payment));
-            row.setNewestChecked(batch.line().newestRefundIdAtCheck());
-        }
-    }
+    private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
 
-    /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
-    private static TransactionResult<AcceptAnswer> refuseWithoutStoring(
-            DSLContext sql, ValidRefundRequest request, Refused refusal) {
-        return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
-    }
-
-    private void queueOrStartWorkflow(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-        row.setLane((row.getBulk() ? Lane.BULK : Lane.SINGLE));
         // Beside another open refund it queues, because only the dispatcher limits how many of one payment are in
         // progress.
         if (admissions == null || payment.getReservedMinor() > 0) {
@@ -666,6 +671,23 @@ public final class RefundIntake {
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
             Transactions.afterRollback(sql, () -> admissions.returnPermits(permits));
         }
+    }
+
+    private RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, Requester requester) {
+
+        ProviderContract contract =
+                Objects.requireNonNull(contracts.apply(payment.row().getProvider()));
+        RefundJobsRecord row = newRow(request, payment, contract);
+        row.setRequestedBy(requester.operatorName());
+        row.setBatchId(requester instanceof Requester.Batch batch ? batch.id() : null);
+        row.setLane(row.getBulk() && !(requester instanceof Requester.Operator) ? Lane.BULK : Lane.SINGLE);
+
+        // An operator may ask under the caller's key without knowing its metadata. The caller's own request is then a
+        // repeat.
+        boolean lacksCallersMetadata =
+                requester.operatorName() != null && request.extras().metadata().isEmpty();
+        SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);
+        return row;
     }
 
     static RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, ProviderContract contract) {
@@ -691,6 +713,7 @@ public final class RefundIntake {
         // Stored, so that a later change of the contract cannot change the key of an existing refund.
         row.setProviderKey(contract.key().keyOf(request.key()).value());
         row.setAttempt(0L);
+        row.setSeenMinor(0L);
         row.setNextAction(NextAction.SEND);
         row.setNextRunAt(now);
         row.setCreatedAt(now);

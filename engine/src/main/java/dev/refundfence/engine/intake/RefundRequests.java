@@ -2,6 +2,7 @@ package dev.refundfence.engine.intake;
 
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderGateway.FoundPayment;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
@@ -25,29 +26,30 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
     }
 
     /**
-     * Like {@link RefundIntake#accept(ValidRefundRequest, String)}, but first registers the payment if the request carries one. That
+     * Like {@link RefundIntake#accept(ValidRefundRequest, Requester)}, but first registers the payment if the request carries one. That
      * payment stays registered even if the refund is refused. If the payment is already stored under another payment id, the refund refers
      * to that id: see {@link Registrations#findOrRegister}.
      */
-    public AcceptAnswer accept(ValidRefundRequest request, @Nullable String operator) {
+    public AcceptAnswer accept(ValidRefundRequest request, Requester requester) {
         if (request.payment() == null) {
-            return acceptForRegisteredPayment(request, operator);
+            return acceptForRegisteredPayment(request, requester);
         }
         return switch (registrations.findOrRegister(
                 request.payment(), request.key().operationKey())) {
             case RegisterAnswer.Registered(StoredPayment stored) ->
                 acceptForRegisteredPayment(
-                        request.withPaymentId(stored.payment().paymentId()), operator);
+                        request.withPaymentId(stored.payment().paymentId()), requester);
             case RegisterAnswer.AlreadyRegistered(StoredPayment stored) ->
                 acceptForRegisteredPayment(
-                        request.withPaymentId(stored.payment().paymentId()), operator);
+                        request.withPaymentId(stored.payment().paymentId()), requester);
             case RegisterAnswer.Refused(RefusalCode code, String message) ->
-                intake.refuse(request, operator, new AcceptAnswer.Refused(code, "payment: " + message));
+                intake.refuse(request, new AcceptAnswer.Refused(code, "payment: " + message));
         };
     }
 
-    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest request, @Nullable String operator) {
-        AcceptAnswer.Accepted accepted = operator == null ? intake.tryToAccept(request, sql -> {}) : null;
+    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest request, Requester requester) {
+        AcceptAnswer.Accepted accepted =
+                requester instanceof Requester.Shop ? intake.tryToAccept(request, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
         }
@@ -57,9 +59,9 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         // request would be repeated until the first refund is cancelled, and then be paid.
         AcceptAnswer.Refused deferral = stored == null ? null : askProviderIfNeeded(request, stored);
         if (stored != null && deferral != null && !request.hasSeenOtherBalanceThan(stored.refundableMinor())) {
-            return intake.refuse(request, operator, deferral);
+            return intake.refuse(request, deferral);
         }
-        return intake.accept(request, operator);
+        return intake.accept(request, requester);
     }
 
     /**

@@ -15,15 +15,17 @@ final class RequestValidation {
 
     private RequestValidation() {}
 
+    static Refused unknownPayment(ValidRefundRequest request) {
+        return new Refused(
+                RefusalCode.PAYMENT_UNKNOWN,
+                "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
+                        + "; register it first, with any earlier refunds, or send it along as payment");
+    }
+
     /** The first validation error, in the order that the API documents; null if the request is valid. */
     static @Nullable Refused firstError(
-            ValidRefundRequest request, @Nullable PaymentsRecord payment, @Nullable ProviderContract contract) {
-        if (payment == null) {
-            return new Refused(
-                    RefusalCode.PAYMENT_UNKNOWN,
-                    "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
-                            + "; register it first, with any earlier refunds, or send it along as payment");
-        }
+            ValidRefundRequest request, PaymentsRecord payment, @Nullable ProviderContract contract) {
+
         if (PaymentTables.toPayment(payment).isMovedAway()) {
             return new Refused(RefusalCode.PAYMENT_CONFLICT, Payment.MOVED_AWAY_MESSAGE);
         }

@@ -6,7 +6,6 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.WaitingRefunds;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -59,10 +58,10 @@ public record RefundsOfDay(Transactions transactions) {
                         Integer.class, DSL.val(from, REFUND_JOBS.CREATED_AT), REFUND_JOBS.CREATED_AT)
                 .as("hour_of_day");
         Field<RefundState> state = REFUND_JOBS.STATE;
-        Condition isPaidAnotherWay = REFUND_JOBS.FAILURE_CODE.eq(TransitionCause.PAID_ANOTHER_WAY.word());
+
         Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
         Field<String> outcome = DSL.when(RefundSearch.IS_MADE_ELSEWHERE, Outcome.OTHER.name())
-                .when(state.eq(RefundState.SUCCEEDED).or(isPaidAnotherWay), Outcome.PAID.name())
+                .when(state.in(RefundState.SUCCEEDED, RefundState.PAID_ANOTHER_WAY), Outcome.PAID.name())
                 .when(state.in(RefundState.FAILED, RefundState.RETURNED), Outcome.FAILED.name())
                 .when(state.eq(RefundState.MANUAL_REVIEW).or(isHeld), Outcome.STOPPED.name())
                 .when(state.in(RefundState.READY, RefundState.RUNNING), Outcome.ON_ITS_WAY.name())

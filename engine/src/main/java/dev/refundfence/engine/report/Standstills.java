@@ -36,7 +36,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jooq.Condition;
@@ -79,12 +78,9 @@ public record Standstills(
     private static final List<OutcomeKind> UNANSWERED_OUTCOMES = List.of(OutcomeKind.UNKNOWN, OutcomeKind.NOT_SENT);
     // How many of a refund's newest claims are read: enough for two sends and the look-ups after each.
     private static final int CLAIMS_READ_PER_REFUND = 12;
-    private static final Set<ReviewReason> OUTAGE_REASONS =
-            Set.of(ReviewReason.PROVIDER_UNREACHABLE, ReviewReason.INTERNAL_ERROR);
 
     private static final List<StopReason> REFUND_SPECIFIC_STOP_REASONS = Arrays.stream(StopReason.values())
-            .filter(stop -> !OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
-                    && SendRules.consequence(stop).review() != ReviewReason.REFUSED_FOR_NOW)
+            .filter(stop -> SendRules.consequence(stop).review() != ReviewReason.FIX_AND_RESEND)
             .toList();
 
     /** One account's standstill. {@code example}: one of the refunds that wait. */
@@ -277,7 +273,8 @@ public record Standstills(
             StopReason stop = Waits.stopReason(row);
             return stop != null
                     && SendRules.consequence(stop).effect() == SendRules.Effect.RETRY
-                    && OUTAGE_REASONS.contains(SendRules.consequence(stop).review())
+                    && SendRules.consequence(stop).review() == ReviewReason.FIX_AND_RESEND
+                    && stop != StopReason.ASKED_TO_WAIT
                     && row.getWaitingSince().isBefore(time);
         }
 

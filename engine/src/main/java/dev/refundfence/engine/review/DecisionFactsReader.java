@@ -213,7 +213,7 @@ final class DecisionFactsReader {
 
     /** Whether the account has a refund whose payment is still unknown, and which a payment read at {@code askedAt} may have missed. */
     boolean isRefundWithoutPaymentAwaited(ProviderContract contract, Instant askedAt) {
-        return RefundsWithoutPayment.ofAnyAmount(sql, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
+        return RefundsWithoutPayment.ofAccount(sql, rows.refundRow()).mustWaitForTheirPaymentIds(contract, askedAt);
     }
 
     private DecisionFacts.DisputeState toDisputes(List<DisputeReportsRecord> reports) {
@@ -267,6 +267,11 @@ final class DecisionFactsReader {
                 toSendHistory(history),
                 history.observations().size(),
                 !history.unread().isEmpty(),
+                related.newestProposal(
+                                rows,
+                                proposal -> proposal.getResolution() == Resolution.BOTH_OWED
+                                        && proposal.getStatus() == ProposalStatus.APPLIED)
+                        != null,
                 toApproval(row, related));
     }
 

@@ -1,7 +1,6 @@
 package dev.refundfence.engine.review;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
-import static dev.refundfence.engine.schema.Tables.SUSPECT_ANSWERS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -14,9 +13,6 @@ import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.books.PaymentReads;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.SameDebt;
-import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.fence.EvidenceApplier;
@@ -153,8 +149,8 @@ record ResolutionEffects(
             case SEND_AGAIN -> decided.sendAgain();
             case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
-                recordSuspectsAsNotDuplicates();
-                if (rules.isInReviewAsPossibleDuplicate()) {
+                refund.saveSeen(rules.facts().externalMoneyOfNextPayout().minor());
+                if (rules.facts().isInReviewAsPossibleDuplicate()) {
                     decided.sendAsAlsoOwed();
                 }
             }
@@ -174,13 +170,12 @@ record ResolutionEffects(
             }
             case PAID_ANOTHER_WAY -> {
                 saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
-                decided.closeAsPaidAnotherWay();
+                decided.closeAfterManualPayout();
             }
             case ALREADY_PAID -> {
-                LockedOutflow other = LockedOutflow.lock(sql(), proposed.row().getOutflowId());
-                other.setStatus(other.outflow().status().afterOperatorsAssignToRefund(other.now()));
-                other.save();
-                storeDuplicateVerdict(proposed.row().getOutflowId(), duplicateRefundId(other.outflow()), true);
+                // Keep asking the provider about the external money, in case it comes back.
+                Cases.startPollingOutflows(
+                        payment(), rules.facts().externalMoney().outflows()::contains);
                 decided.closeAsAlreadyPaid();
             }
             case SEND,
@@ -211,43 +206,6 @@ record ResolutionEffects(
         outflow.setStatusAfterHint(rules.contract().lookup().ways().isEmpty() ? booked.withoutPendingProof() : booked);
         outflow.save();
         decided.confirmSucceeded(id, moved);
-    }
-
-    /**
-     * For {@code already_paid}: the id of our other refund that this outflow pays, which is then recorded as a duplicate of the refund
-     * under decision; else null. Also null if the payment may have been refunded in excess: the excess may be paying a separate request.
-     */
-    private @Nullable Long duplicateRefundId(Outflow outflow) {
-        PaymentBooks books = rules.facts().books();
-        Long pays = outflow.paysRefundId();
-        boolean mayBeSurplus = books.cases().stream()
-                .anyMatch(
-                        open -> open.reason() == CaseReason.PAID_TWICE || open.reason() == CaseReason.EXCEEDS_CAPTURED);
-        return pays == null
-                        || mayBeSurplus
-                        || books.unreversedOutflowsOf(books.refund(pays)).size() > 1
-                ? null
-                : pays;
-    }
-
-    private void recordSuspectsAsNotDuplicates() {
-        SameDebt sameDebt = rules.facts().sameDebt();
-        sameDebt.outflows(Verdict.POSSIBLE).forEach(outflow -> storeDuplicateVerdict(outflow.id(), null, false));
-        sameDebt.refunds(Verdict.POSSIBLE).forEach(other -> storeDuplicateVerdict(null, other.id(), false));
-    }
-
-    private void storeDuplicateVerdict(@Nullable Long outflow, @Nullable Long otherRefund, boolean paid) {
-        ReviewResolutionsRecord row = proposed.row();
-        sql().insertInto(SUSPECT_ANSWERS)
-                .set(SUSPECT_ANSWERS.CALLER, row.getCaller())
-                .set(SUSPECT_ANSWERS.PAYMENT_ID, row.getPaymentId())
-                .set(SUSPECT_ANSWERS.JOB_ID, row.getJobId())
-                .set(SUSPECT_ANSWERS.OUTFLOW_ID, outflow)
-                .set(SUSPECT_ANSWERS.OTHER_JOB_ID, otherRefund)
-                .set(SUSPECT_ANSWERS.PAID, paid)
-                .set(SUSPECT_ANSWERS.AT, DatabaseClock.NOW)
-                .execute();
-        payment().markForRecount();
     }
 
     /** The transfer that is already recorded for the refund and not dismissed, or else a new one for this decision. */

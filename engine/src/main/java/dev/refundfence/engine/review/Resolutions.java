@@ -5,7 +5,7 @@ import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.LockedPayment;
-import dev.refundfence.engine.books.PaymentListener.Change;
+import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions.Kind;
@@ -304,8 +304,7 @@ public final class Resolutions {
                         "look again: the effect of proposal " + id + " is '" + now + "', not the one you approved"));
             }
             DecisionStep refused = stored.resolution() == Resolution.SEND
-                    ? SendProposal.approve(
-                            Objects.requireNonNull(locked.refund()), stored, facts.otherMoney(), approver, limits)
+                    ? SendProposal.approve(Objects.requireNonNull(locked.refund()), stored, approver, limits)
                     : applyUnlessRefused(locked, stored, approver, mode);
             if (refused != null) {
                 return rollBackWith(refused);
@@ -355,7 +354,7 @@ public final class Resolutions {
             if (stored.isAwaitingApproval()) {
                 stored.closeWithStatus(ProposalStatus.REJECTED);
                 // The proposal has kept its refund in review, although the cause may be gone.
-                locked.rows().lockPayment().note(Change.RECORDS);
+                locked.rows().lockPayment().note(PaymentChange.RECORDS);
                 stored.writeAuditLog(locked.rows(), locked.facts(), Kind.REJECT_RESOLUTION, operator, reason);
             }
             return TransactionResult.commit(new Rejected(id));
@@ -364,6 +363,7 @@ public final class Resolutions {
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
         stored.closeWithStatus(ProposalStatus.OUTDATED);
+        locked.rows().lockPayment().note(PaymentChange.RECORDS);
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.
@@ -407,8 +407,6 @@ public final class Resolutions {
         }
         if (mode == DecisionMode.BULK
                 && (!resolution.isAllowedInBulk()
-                        || (resolution == Resolution.BOTH_OWED
-                                && facts.reviewState(List.of()).soleSuspect() == null)
                         || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
             return new Refused(
                     Obstacle.NOT_IN_BULK,
@@ -424,7 +422,7 @@ public final class Resolutions {
             return new ReadFirst(query, DatabaseClock.read(locked.rows().sql()));
         }
         PaymentReadRules.CompletedRead read = query == null ? null : locked.read();
-        boolean isRefundWithoutPaymentAwaited = reads.waitsForOtherRefunds(resolution)
+        boolean isRefundWithoutPaymentAwaited = reads.passesGate(resolution)
                 && locked.reader().isRefundWithoutPaymentAwaited(rules.contract(), reads.askedAt(read));
         return reads.refusal(resolution, read, isRefundWithoutPaymentAwaited);
     }

@@ -6,7 +6,6 @@ import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -19,17 +18,16 @@ final class SendProposal {
 
     /** Records the approval and lets the refund be sent. Returns null, or else a refusal, after which the transaction must roll back. */
     static @Nullable Refused approve(
-            LockedRefund refund, ProposedResolution proposed, OtherMoney shown, String approver, DailyLimits limits) {
+            LockedRefund refund, ProposedResolution proposed, String approver, DailyLimits limits) {
         RefundJobsRecord row = refund.row();
-        proposed.row().setNewestIdShownToApprover(shown.newestRefundId());
+
         proposed.markApplied(approver, refund.now());
         Holds.setOrLift(refund);
         // A caller's request was added to its daily total when we accepted it. An operator's is added only now.
         if (row.getRequestedBy() == null) {
             return null;
         }
-        // Recompute the payment's questions for operators: they depend on which other refunds the approver was shown.
-        refund.payment.markForRecount();
+
         return limits.tryAddToDailyTotal(refund.sql, Jobs.request(row), refund.now()) == null
                 ? null
                 : new Refused(

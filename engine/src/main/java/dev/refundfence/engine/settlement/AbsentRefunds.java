@@ -65,7 +65,9 @@ record AbsentRefunds(Transactions transactions, Content account) {
         Table<?> returned = REFUND_JOBS
                 .forceIndex("ix_refund_jobs_provider_state")
                 .straightJoin(OUTFLOWS)
-                .on(Outflows.JOIN_REFUND_TO_ITS_PAYOUT, REFUND_JOBS.STATE.eq(RefundState.RETURNED));
+                .on(
+                        Outflows.JOIN_REFUND_TO_ITS_PAYOUT,
+                        REFUND_JOBS.STATE.in(RefundState.RETURNED, RefundState.PAID_ANOTHER_WAY));
         return transactions.read(sql -> selectAbsent(sql, returned, OUTFLOWS.REVERSED_AT.between(since, until), true));
     }
 

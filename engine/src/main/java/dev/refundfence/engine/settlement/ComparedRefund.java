@@ -43,11 +43,14 @@ record ComparedRefund(
             }
             return areAllLinesFailed() ? null : DifferenceKind.TWICE;
         }
+        if (recorded.hasReturned()) {
+            return amountDifferenceOr(showsFailureOrReturn(linesInFile) ? DifferenceKind.CAME_BACK : null);
+        }
         return switch (recorded.inBooks().state()) {
             case "succeeded" ->
                 showsFailureOrReturn(linesInAllFiles) ? DifferenceKind.CAME_BACK : amountDifferenceOr(null);
-            case "returned" -> amountDifferenceOr(showsFailureOrReturn(linesInFile) ? DifferenceKind.CAME_BACK : null);
-            case "failed", "cancelled" -> differenceIfNotRecordedPaid();
+
+            case "failed", "cancelled", "paid_another_way" -> differenceIfNotRecordedPaid();
             default -> DifferenceKind.NOT_BOOKED_YET;
         };
     }
@@ -77,9 +80,7 @@ record ComparedRefund(
                     unreversedOutflow != null && unreversedOutflow.status().proven() == null;
             // Also store a paid line if only our records show that the money came back: the file may predate the
             // return, or the provider paid anyway.
-            boolean lacksReturn = recorded != null
-                    && recorded.inBooks().state().equals("returned")
-                    && !showsFailureOrReturn(linesInAllFiles);
+            boolean lacksReturn = recorded != null && recorded.hasReturned() && !showsFailureOrReturn(linesInAllFiles);
             return linesInFile.stream()
                     .filter(line -> (isUnproven || lacksReturn) && line.status() == Status.SUCCEEDED)
                     .toList();

@@ -11,6 +11,7 @@ import dev.refundfence.engine.schema.tables.records.OutflowsRecord;
 import dev.refundfence.engine.settlement.Statement.InBooks;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -44,7 +45,14 @@ record RecordMatcher(DSLContext sql, String provider, String account) {
     record Refund(
             InBooks inBooks,
             @Nullable String providerRefundId,
-            @Nullable Instant bookedAt) {}
+            @Nullable Instant bookedAt) {
+
+        /** Whether the provider paid it and the money came back, even if operators have paid the customer another way since. */
+        boolean hasReturned() {
+            return inBooks.state().equals(RefundState.RETURNED.word())
+                    || (inBooks.state().equals(RefundState.PAID_ANOTHER_WAY.word()) && bookedAt != null);
+        }
+    }
 
     /** Selects a row of {@code refund_jobs} for display, with the given paid amount or, where that is null, the requested amount. */
     static SelectField<InBooks> refundSummaryField(Field<Long> bookedMinor, Field<String> bookedCurrency) {

@@ -65,8 +65,7 @@ final class StatementBuilder {
         if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.SUCCEEDED)) {
             addToColumn(Column.REFUNDED_IN_BOOKS, books.inBooks().amount());
         }
-        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.RETURNED)
-                && books.inBooks().state().equals("returned")) {
+        if (ComparedRefund.hasLineWithStatus(refund.linesInFile(), Status.RETURNED) && books.hasReturned()) {
             addToColumn(Column.CAME_BACK_IN_BOOKS, books.inBooks().amount());
         }
         if (!refund.linesInFile().getFirst().isComparableTo(books.inBooks().amount())) {

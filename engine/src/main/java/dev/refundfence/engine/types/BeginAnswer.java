@@ -1,6 +1,5 @@
 package dev.refundfence.engine.types;
 
-import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 
@@ -12,12 +11,6 @@ public sealed interface BeginAnswer {
 
     /** The call may be made now, with the data that was read from the refund's locked row. */
     record Begun(SendRequest send) implements BeginAnswer {}
-
-    /**
-     * The worker must fetch the payment from its provider, and repeat begin-call with that answer and this {@code readVersion}. The answer
-     * is ignored if the payment's version has changed meanwhile.
-     */
-    record ReadFirst(PaymentQuery query, long readVersion) implements BeginAnswer {}
 
     /** {@code SendRules} stops the call. {@code note} is for people, and no decision reads it. */
     record Refused(StopReason reason, String note) implements BeginAnswer {

@@ -15,9 +15,9 @@ public enum Resolution implements LowerCaseEnum {
     SEND_AGAIN,
     /** The provider has refused a refund that takes money back from the payment's seller. Send it without that, under a new key. */
     SEND_WITHOUT_REVERSAL,
-    /** Another outflow of the payment has already paid the customer this money. The refund ends, and nothing more is paid. */
+    /** External money has already paid the customer. The refund ends as paid another way. Any difference is a new refund. */
     ALREADY_PAID,
-    /** The outflows that looked like duplicates of this refund paid for something else. If they caused its review, the refund is sent. */
+    /** The external money was for something else, and counts as seen from now on. If it caused the review, the refund is sent. */
     BOTH_OWED,
     /** The provider has paid the refund: record it as succeeded, with the amount that really moved. */
     CONFIRM_SUCCEEDED,

@@ -16,13 +16,15 @@ public enum TransitionCause implements LowerCaseEnum {
     COMPLETED,
     /** The worker released its claim until the refund's next call is due. */
     RESCHEDULED,
-    /** No money moved and none will: the provider declined or failed the refund, or a rule such as a lost dispute forbids sending it. */
+    /** No money moved and none will: the provider declined or failed the refund, or a rule forbids sending it. */
     FAILED,
+    /** A lost dispute has taken the whole payment before the refund was paid. */
+    DISPUTE_LOST,
     /** {@code RefundPolicy} cannot decide what happens to the refund, so an operator must. */
     REVIEW,
     /** The database has lost data, so an operator must decide whether the refund is still to be sent. */
     DATA_LOSS,
-    /** The refund or its batch was cancelled, or an operator rejected it. No send had begun, or operators confirmed that none paid. */
+    /** The refund or its batch was cancelled, or an operator rejected it. No send can have paid it. */
     CANCELLED,
     /** During a review the provider reported something new, or the payment changed so that the review's cause is gone. */
     REOPENED,
@@ -34,10 +36,10 @@ public enum TransitionCause implements LowerCaseEnum {
     /** An operator has proof that no money moved and none will. */
     CONFIRM_NOTHING_MOVED,
     /** Two operators recorded that the customer got the money another way, such as by bank transfer. */
-    PAID_ANOTHER_WAY,
+    MANUAL_PAYOUT,
     /** Two operators said that other money, such as a dashboard refund, has already paid the customer. */
     ALREADY_PAID,
-    /** Two operators said that a suspected duplicate, such as a dashboard refund, was for something else, so the refund is sent. */
+    /** Two operators said that a possible duplicate, such as a dashboard refund, was for something else, so the refund is sent. */
     BOTH_OWED,
     /** The refund had succeeded, but the money came back to the merchant. */
     RETURNED

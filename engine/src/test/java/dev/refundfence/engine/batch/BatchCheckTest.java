@@ -358,7 +358,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(ledger.refunds).hasSize(1);
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @Test

@@ -103,7 +103,7 @@ class RepeatedLinesTest {
         refundInDashboard(payment, "new", 3_000);
         shop.runAndSend();
 
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @ParameterizedTest
@@ -129,7 +129,7 @@ class RepeatedLinesTest {
         shop.runAndSend();
 
         assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 5_500 : 5_000);
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "refunded_outside" : null);
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "possible_duplicate" : null);
         assertThat(dashboard.refunds).hasSize(2);
     }
 

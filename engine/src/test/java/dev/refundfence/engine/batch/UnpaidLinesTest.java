@@ -374,7 +374,7 @@ class UnpaidLinesTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     private long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {

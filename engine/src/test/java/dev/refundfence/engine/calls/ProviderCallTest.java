@@ -150,7 +150,7 @@ class ProviderCallTest {
     void request_that_cannot_be_rendered_begins_nothing() {
         Fence fence = store.held();
         provider.cannotRender();
-        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
+        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_INVALID));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
@@ -182,7 +182,7 @@ class ProviderCallTest {
                 refusal(
                         "key too old",
                         ProviderCallTest::withAnOldKey,
-                        new NotSent(StopReason.KEY_TOO_OLD, "the provider may have forgotten the key", null)),
+                        new NotSent(StopReason.LOOK_UP_FIRST, "the provider may have forgotten the key", null)),
                 refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
                 refusal(
                         "disputed",
@@ -238,7 +238,7 @@ class ProviderCallTest {
 
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
-        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.REQUEST_ALTERED);
+        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.FIX_AND_RESEND);
     }
 
     @Test

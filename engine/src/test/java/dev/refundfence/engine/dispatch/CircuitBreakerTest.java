@@ -213,7 +213,7 @@ class CircuitBreakerTest {
 
         send(job, unexplained);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
     }
 
     @Test

@@ -153,7 +153,7 @@ class FencedCallsTest {
         Fence again = resending(new Unknown("timeout"));
         // Key life 24 h, less 2 s slack, 6 s exchange and 1 h in flight.
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82793 SECOND");
-        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
+        assertThat(store.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
         store.rows.changeTime(again.jobId(), REFUND_JOBS.FIRST_SENT_AT, "UTC_TIMESTAMP(6) - INTERVAL 82700 SECOND");
         assertThat(store.begin(again, NextAction.SEND)).isInstanceOf(Begun.class);
     }

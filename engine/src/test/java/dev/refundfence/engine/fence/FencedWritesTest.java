@@ -293,7 +293,7 @@ class FencedWritesTest {
         store.conclude(store.held(), SEND, new Succeeded("pr-taken"));
         for (ProviderOutcome heard : List.of(new Succeeded("pr-taken"), new Pending("pr-taken", "in_transit"))) {
             Fence fence = store.held();
-            assertThat(store.conclude(fence, SEND, heard).refund().reason()).isEqualTo("ambiguous_lookup");
+            assertThat(store.conclude(fence, SEND, heard).refund().reason()).isEqualTo("outcome_unknown");
             assertThat(store.rows.paymentOf(fence.jobId()).getRefundedMinor()).isZero();
         }
     }

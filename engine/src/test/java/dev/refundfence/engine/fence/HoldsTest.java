@@ -110,7 +110,7 @@ class HoldsTest {
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
         assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
                 .extracting("reason")
-                .isEqualTo(StopReason.REFUNDED_OUTSIDE);
+                .isEqualTo(StopReason.POSSIBLE_DUPLICATE);
     }
 
     @ParameterizedTest

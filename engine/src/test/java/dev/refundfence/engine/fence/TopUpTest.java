@@ -285,7 +285,7 @@ class TopUpTest {
         assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
         writes.write(sender);
 
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
     }
 
     @ParameterizedTest

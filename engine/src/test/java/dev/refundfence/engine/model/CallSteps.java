@@ -54,7 +54,7 @@ final class CallSteps {
             return StopReason.OTHER_MONEY_UNCONFIRMED.word();
         }
         if (send && setting.keeps(Guard.KEY_AGE_AT_CALL) && world.openSends() > 0 && !mayResend(world)) {
-            return StopReason.KEY_TOO_OLD.word();
+            return StopReason.LOOK_UP_FIRST.word();
         }
         if (setting.keeps(Guard.LEASE_COVERS_CALL) && world.job.leaseOver) {
             return StopReason.STALLED.word();
@@ -74,7 +74,7 @@ final class CallSteps {
             worker.forget();
         } else {
             row.needsLookUp =
-                    refusal.equals(StopReason.LOOK_UP_FIRST.word()) || refusal.equals(StopReason.KEY_TOO_OLD.word());
+                    refusal.equals(StopReason.LOOK_UP_FIRST.word()) || refusal.equals(StopReason.LOOK_UP_FIRST.word());
             worker.goesToWrite();
         }
     }

@@ -138,7 +138,7 @@ public class PaidAnotherWayTest {
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 
         Fence send = store.claimed(job);
-        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.TRANSFER_UNAPPROVED);
+        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.DECISION_UNAPPROVED);
         store.writes.write(send);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 

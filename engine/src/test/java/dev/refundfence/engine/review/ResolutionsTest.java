@@ -188,7 +188,7 @@ class ResolutionsTest {
         long job = store.accepted();
         desk.outside(desk.paymentOf(job), 1_500, true);
         assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
         return job;
     }
 

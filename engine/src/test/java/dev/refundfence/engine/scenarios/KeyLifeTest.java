@@ -103,7 +103,7 @@ class KeyLifeTest {
 
     private void isReviewedAfterItsLookUps(long job) {
         assertThat(notFound(job).state()).isEqualTo(RefundState.MANUAL_REVIEW);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.NO_RESEND_GUARANTEE);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.OUTCOME_UNKNOWN);
         assertThat(sends()).isEqualTo(1);
         assertThat(provider.movements(store.rows.job(job).getProviderKey())).isEqualTo(1);
     }

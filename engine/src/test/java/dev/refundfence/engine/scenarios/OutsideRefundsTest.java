@@ -164,7 +164,7 @@ class OutsideRefundsTest {
         byHand(1_000);
         books.lookUp();
         books.turn(job);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.REFUNDED_OUTSIDE);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
         bothOwed(job);
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);

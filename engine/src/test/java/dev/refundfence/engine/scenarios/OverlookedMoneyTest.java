@@ -134,7 +134,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
     @Test
     void after_a_lost_dispute_a_refund_whose_sends_were_all_refused_fails_instead_of_waiting() {
-        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         store.rows.sendsWereBegun(job, "2 HOUR");
@@ -291,7 +291,7 @@ class OverlookedMoneyTest extends ReadablePayment {
 
     @Test
     void a_mistyped_id_is_found_out_after_an_outage_of_any_length() {
-        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
         unanswered = "mistyped";

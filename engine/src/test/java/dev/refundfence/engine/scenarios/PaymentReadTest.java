@@ -108,7 +108,7 @@ class PaymentReadTest {
         turn(job);
         provider.make(null, 3_000);
 
-        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(turn(job)).isEqualTo("manual_review possible_duplicate");
         assertThat(provider.refunds).hasSize(1);
     }
 
@@ -117,7 +117,7 @@ class PaymentReadTest {
         provider.make(null, 2_000);
         long job = books.accept(3_000);
 
-        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(turn(job)).isEqualTo("manual_review possible_duplicate");
         assertThat(provider.refunds).hasSize(1);
 
         books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
@@ -192,7 +192,7 @@ class PaymentReadTest {
 
         assertThat(reads).containsExactly((Long) null);
         assertThat(books.entries()).containsExactly("confirmed 2000");
-        assertThat(turn(job)).isEqualTo("manual_review refunded_outside");
+        assertThat(turn(job)).isEqualTo("manual_review possible_duplicate");
     }
 
     @Test

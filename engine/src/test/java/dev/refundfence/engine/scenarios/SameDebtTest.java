@@ -324,7 +324,7 @@ class SameDebtTest extends ReadablePayment {
 
     @Test
     void one_operator_cannot_book_an_outflow_that_only_a_file_has_tied_to_the_refund() {
-        refusal = new Declined("balance_insufficient", ReviewReason.REFUSED_FOR_NOW, false);
+        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         turn(job);
         String key = store.rows.job(job).getProviderKey();

@@ -153,7 +153,7 @@ class SentFieldsTest {
     void a_resend_has_the_first_requests_parameters_although_the_settings_have_changed() {
         stripe.refuseNext(payment, "\"code\":\"parameter_missing\"");
         long job = sending.accept(request(GUEST, REVERSAL));
-        assertThat(sending.turn(job)).isEqualTo("refused_for_now");
+        assertThat(sending.turn(job)).isEqualTo("fix_and_resend");
         String first = store.rows.job(job).getSentRequest();
         plain.propose(job, SEND_AGAIN);
         plain.approve(job);

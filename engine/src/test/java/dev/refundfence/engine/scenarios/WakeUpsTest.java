@@ -38,7 +38,7 @@ class WakeUpsTest extends ReadablePayment {
     private static final String CAPTURE_FAILED = "CAPTURE_FAILED";
 
     @ParameterizedTest
-    @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, REFUNDED_OUTSIDE"})
+    @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, POSSIBLE_DUPLICATE"})
     void a_review_ends_when_the_money_that_caused_it_comes_back(long minor, ReviewReason reason) {
         long job = inReviewBesideDashboardRefund(minor);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);

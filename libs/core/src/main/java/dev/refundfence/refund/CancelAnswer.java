@@ -7,6 +7,9 @@ public sealed interface CancelAnswer {
     /** Nothing was paid or will be, and the amount is refundable again. A repeated cancel gets this result too. */
     record Cancelled(RefundStatus status) implements CancelAnswer {}
 
+    /** No refund has this key yet. If its request still arrives, it is answered {@code cancelled} and never paid. */
+    record CancelledBeforeRequest() implements CancelAnswer {}
+
     /** Too late: a request to pay the refund may have reached the provider. */
     record AlreadyBegun(RefundStatus status) implements CancelAnswer {}
 
@@ -16,7 +19,7 @@ public sealed interface CancelAnswer {
     /** The refund has already ended, and not by a cancellation. */
     record Closed(RefundStatus status) implements CancelAnswer {}
 
-    /** This caller has no refund with that key. */
+    /** An operator has named a key that no refund has. A caller gets {@link CancelledBeforeRequest} instead. */
     record NotFound() implements CancelAnswer {}
 
     /** The request came through Temporal without a valid signature. */

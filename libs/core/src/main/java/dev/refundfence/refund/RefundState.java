@@ -11,14 +11,16 @@ public enum RefundState implements LowerCaseEnum {
     RUNNING,
     /** The provider has paid, as a worker or an operator found. Changes only if the money bounces back, or an operator corrects it. */
     SUCCEEDED,
-    /** The provider has not paid and never will, or we refused the caller's request. Only operators can change this state. */
+    /** This request has paid nothing and never will, or we rejected it. Only operators can change this state. */
     FAILED,
     /** An operator must decide what happens to it. Lasts until that decision, news about it or its payment, or a cancel. */
     MANUAL_REVIEW,
     /** It had succeeded, and the money came back. Only operators can change this. */
     RETURNED,
     /** It was cancelled before any send could pay it. Only operators can change this. */
-    CANCELLED;
+    CANCELLED,
+    /** The customer got the money in another way: an external refund, a manual payout or a lost dispute. Do not request it again. */
+    PAID_ANOTHER_WAY;
 
     /** Parses a stored value. Throws {@link IllegalArgumentException} for an unknown one. */
     public static RefundState of(String word) {
@@ -28,7 +30,7 @@ public enum RefundState implements LowerCaseEnum {
     /** Whether the refund has ended. No worker claims it again; only an operator, or money that bounces back, can still change it. */
     public boolean isClosed() {
         return switch (this) {
-            case SUCCEEDED, FAILED, RETURNED, CANCELLED -> true;
+            case SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> true;
             case READY, RUNNING, MANUAL_REVIEW -> false;
         };
     }

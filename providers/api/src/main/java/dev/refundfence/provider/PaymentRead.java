@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface PaymentRead {
 
     /** The payment has not been read. */
-    PaymentRead NOT_READ = new NoAnswer(new NotSent(StopReason.PAYMENT_UNREAD));
+    PaymentRead NOT_READ = new NoAnswer(new NotSent(StopReason.STALLED, "the payment was not read", null));
 
     /**
      * The provider has described the payment.

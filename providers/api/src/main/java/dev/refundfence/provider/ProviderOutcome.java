@@ -90,7 +90,7 @@ public sealed interface ProviderOutcome {
      *
      * @param code the provider's error code, for people; our rules never depend on it
      * @param reviewReason why the refund waits for an operator: {@code insufficient_balance}, {@code not_captured},
-     *     {@code payment_disputed} (which holds the refund if we find the dispute), {@code reversal_refused}, {@code refused_for_now}
+     *     {@code payment_disputed} (which holds the refund if we find the dispute), {@code reversal_refused}, {@code fix_and_resend}
      *     for another cause that can be fixed, or {@code refusal_unclear} for any refusal that the adapter does not know. Null only for a
      *     refusal that is known to be final
      * @param replayed whether the provider replayed its stored reply to an earlier request

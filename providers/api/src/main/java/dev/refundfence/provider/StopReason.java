@@ -10,8 +10,8 @@ import java.util.Locale;
  */
 public enum StopReason implements LowerCaseEnum {
     /**
-     * We must look the refund up before sending it: the provider has reported something new about it, or its batch was cancelled
-     * after a send.
+     * We must look the refund up before sending it: the provider has reported something new about it, it may have forgotten the
+     * idempotency key of an earlier send, or the refund's batch was cancelled after a send.
      */
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
@@ -20,24 +20,20 @@ public enum StopReason implements LowerCaseEnum {
     PAUSED,
     /** The uploaded file that this refund came from was cancelled. The refund's earlier sends paid nothing, and it is not sent again. */
     BATCH_CANCELLED,
-    /** A dispute of the payment was lost after the refund was accepted. */
+    /** Lost disputes have taken the whole payment. */
     DISPUTE_LOST,
     /** The refund needs an operator's approval, and has none that matches its present details. */
     NOT_APPROVED,
     /** The payment is disputed, until the dispute is won or lost. */
     DISPUTED,
-    /** An operator has recorded that the refund was paid another way, and no second operator has approved or dismissed that record. */
-    TRANSFER_UNAPPROVED,
+    /** An operator has proposed a decision about the refund, and nobody has approved or rejected it. */
+    DECISION_UNAPPROVED,
     /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
     OTHER_MONEY_UNCONFIRMED,
     /** Money was given back in another way, and too little of the payment is left for its unfinished refunds. */
     EXCEEDS_REFUNDABLE,
-    /** A refund made elsewhere, a chargeback or a bank transfer may already have paid the customer what this refund is for. */
-    REFUNDED_OUTSIDE,
-    /** An earlier send has an unknown outcome, and the provider may have forgotten its idempotency key. */
-    KEY_TOO_OLD,
-    /** The payment must be fetched from the provider first, or again because it has changed meanwhile. */
-    PAYMENT_UNREAD,
+    /** Money that the refund's requester has not seen may already have paid the customer. */
+    POSSIBLE_DUPLICATE,
     /** The provider does not know the payment: its id or its seller is wrong, or our API key is another account's. */
     PAYMENT_NOT_FOUND,
     /** The provider took the payment in another currency than the caller has registered. */
@@ -52,12 +48,10 @@ public enum StopReason implements LowerCaseEnum {
     CAPTURE_ENDED,
     /** The provider has refunded more of the payment than our records and its own list explain. */
     REFUNDS_UNEXPLAINED,
-    /** Our own worker was too slow, or died, between taking on the refund and calling the provider. */
+    /** Our own worker was too slow or died before its call, or the payment changed while the worker was reading it. */
     STALLED,
-    /** The adapter cannot build the provider request for this refund, until the adapter or its settings are fixed. */
-    REQUEST_CANNOT_BE_RENDERED,
-    /** The provider request that we stored for the refund no longer matches it: the database was modified. */
-    REQUEST_ALTERED,
+    /** The adapter cannot build the provider request, or the stored request no longer matches the refund. */
+    REQUEST_INVALID,
     /** The provider can usually look refunds up, but not those of this payment. */
     NO_LOOK_UP,
     /** The provider rejects our credentials. All sends to it are then paused, until an operator has fixed the credentials. */

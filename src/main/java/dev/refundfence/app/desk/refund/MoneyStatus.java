@@ -113,7 +113,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
-        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) || view.isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED)) {
+        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) || view.isInReviewFor(ReviewReason.DECISION_UNAPPROVED)) {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.

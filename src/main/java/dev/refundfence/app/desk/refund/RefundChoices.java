@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The decisions about a refund, arranged for its page. For example, the review {@code refunded_outside} asks what the other money was for,
+ * The decisions about a refund, arranged for its page. For example, the review {@code possible_duplicate} asks what the other money was for,
  * so "Other money has paid it" and "Both are owed" come first. Templates call the public methods.
  *
  * @param offered the decisions that are possible now, with the answers first
@@ -62,12 +62,12 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
                     INSUFFICIENT_BALANCE,
                     SELLER_BALANCE_LOW,
                     SELLER_DISCONNECTED,
-                    REFUSED_FOR_NOW,
+                    FIX_AND_RESEND,
                     REFUSAL_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
 
             case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
-            case REFUNDED_OUTSIDE -> List.of(ALREADY_PAID, BOTH_OWED);
+            case POSSIBLE_DUPLICATE -> List.of(ALREADY_PAID, BOTH_OWED);
             case TRANSFER_UNAPPROVED -> List.of(PAID_ANOTHER_WAY);
             case REQUEST_ALTERED -> List.of();
         };

@@ -187,7 +187,9 @@ public record RefundViewModel(
         String cause = Objects.requireNonNullElse(cause(), "");
         return proposal() == null
                 && cause.matches(
-                        standing.disputed() ? "payment_disputed|held_disputed" : "refunded_outside|exceeds_refundable");
+                        standing.disputed()
+                                ? "payment_disputed|held_disputed"
+                                : "possible_duplicate|exceeds_refundable");
     }
 
     /**
@@ -205,7 +207,7 @@ public record RefundViewModel(
 
     /** Whether the review asks what other money was for, although none is confirmed, so that neither answer is possible yet. */
     boolean awaitsConfirmationOfOtherMoney() {
-        return isInReviewFor(ReviewReason.REFUNDED_OUTSIDE)
+        return isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE)
                 && standing.laterRefunds().isEmpty()
                 && standing.suspects().stream()
                         .map(OutflowEntry::outflow)
@@ -214,7 +216,7 @@ public record RefundViewModel(
 
     /** Whether the next step is taken on the payment's page. */
     public boolean continuesOnPaymentPage() {
-        return waitsForCase() || awaitsConfirmationOfOtherMoney() || isInReviewFor(ReviewReason.TRANSFER_UNAPPROVED);
+        return waitsForCase() || awaitsConfirmationOfOtherMoney() || isInReviewFor(ReviewReason.DECISION_UNAPPROVED);
     }
 
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
@@ -312,7 +314,7 @@ public record RefundViewModel(
 
     /** Whether the provider has accepted this refund, still knows it, and has not finished it. */
     boolean isPending() {
-        if (isInReviewFor(ReviewReason.NO_RESEND_GUARANTEE)) {
+        if (isInReviewFor(ReviewReason.OUTCOME_UNKNOWN)) {
             return false;
         }
         return uncontradictedConfirmedPayouts().anyMatch(Outflow::isPending)

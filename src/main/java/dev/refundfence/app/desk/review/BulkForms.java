@@ -57,7 +57,7 @@ public final class BulkForms {
 
     private static final Set<String> CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
-            ReviewReason.AMBIGUOUS_LOOKUP.word(),
+            ReviewReason.OUTCOME_UNKNOWN.word(),
             ReviewReason.PENDING_TOO_LONG.word());
 
     private final WorkList workList;
@@ -242,7 +242,7 @@ public final class BulkForms {
     }
 
     private static boolean asksAboutOtherMoney(String cause) {
-        return cause.equals(ReviewReason.REFUNDED_OUTSIDE.word());
+        return cause.equals(ReviewReason.POSSIBLE_DUPLICATE.word());
     }
 
     /** The decisions that answer this cause's question; empty unless the cause is a reason for review. */

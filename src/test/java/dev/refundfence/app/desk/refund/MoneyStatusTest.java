@@ -31,8 +31,8 @@ class MoneyStatusTest {
                             .status())
                     .isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).sent("unknown").status())
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).sent("unknown").status())
                 .isEqualTo(MoneyStatus.IN_REVIEW_UNKNOWN);
     }
 
@@ -40,8 +40,8 @@ class MoneyStatusTest {
     void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
         String warning = "Do not end it as failed";
 
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
-        assertThat(inReview(ReviewReason.CAPTURED_LESS)
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT)
                         .sent("unknown")
                         .summary()
                         .nextStep())
@@ -152,7 +152,7 @@ class MoneyStatusTest {
 
     @Test
     void nobody_is_asked_whether_both_are_owed_before_the_other_money_is_confirmed() {
-        SampleRefund refund = inReview(ReviewReason.REFUNDED_OUTSIDE);
+        SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
         assertThat(refund.withOtherMoney(OutflowKind.REFUND, 1500).summary().nextStep())

@@ -139,7 +139,7 @@ class RefundPageTest {
         all.put("lost reply, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
         all.put(
                 "lost reply, then stopped for a review",
-                inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
+                inReview(ReviewReason.CHECK_PAYMENT).sent("unknown"));
         all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
         all.put(
                 "queued for funds",
@@ -162,9 +162,9 @@ class RefundPageTest {
             case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
             case OUTCOME_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP -> refund.sent("unknown");
             case DECLINED_AFTER_UNKNOWN -> refund.sent("unknown").sent("declined");
-            case INSUFFICIENT_BALANCE, REFUSED_FOR_NOW, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
+            case INSUFFICIENT_BALANCE, FIX_AND_RESEND, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
-            case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
+            case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
             case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
             default -> refund;

@@ -222,7 +222,7 @@ class DecisionPagesTest {
         long plain = stoppedByDashboardRefunds(1);
         long crowded = stoppedByDashboardRefunds(2);
         assertThat(ann.open(desk.page("refund", plain)).offered()).startsWith("already_paid", "both_owed");
-        Page list = ann.open("/desk/many?cause=refunded_outside");
+        Page list = ann.open("/desk/many?cause=possible_duplicate");
         String row =
                 list.valueStartingWith("shop/" + desk.key(plain).operationKey().value() + "/");
         String crowdedRow = list.valueStartingWith(
@@ -231,7 +231,7 @@ class DecisionPagesTest {
         assertThat(list.offered()).startsWith("both_owed");
         assertThat(list.text()).contains("Other money: €15.00", "For “Other money has paid it: end it”, open");
         assertThat(ticked(list)).doesNotContain(row, crowdedRow);
-        assertThat(ticked(ann.open("/desk/many?cause=refunded_outside&all=true")))
+        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true")))
                 .contains(row)
                 .doesNotContain(crowdedRow);
         assertThat(list.decide("/desk/many/decide", "both_owed", "selected", crowdedRow)

@@ -3,20 +3,15 @@ package dev.refundfence.engine.books.rules;
 import dev.refundfence.engine.books.rules.PaymentBooks.Booking;
 import dev.refundfence.engine.books.rules.PaymentBooks.Case;
 import dev.refundfence.engine.books.rules.PaymentBooks.Refund;
-import dev.refundfence.engine.books.rules.Payouts.Payout;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +25,7 @@ record CaseRules(PaymentBooks books) {
         List<Case> cases = new ArrayList<>();
         for (Refund refund : books.refunds()) {
             CaseReason reason = closedRefundMismatch(refund);
-            if (reason != null) {
+            if (reason != null && reason != CaseReason.PAID_TWICE) {
                 String fingerprint = refund.state() + " " + refund.booking() + " " + payoutsFingerprint(refund)
                         + reversalsFingerprint();
                 cases.add(new Case(reason, refund.id(), null, refund.amountMinor(), fingerprint));
@@ -54,14 +49,14 @@ record CaseRules(PaymentBooks books) {
         if (excess > 0) {
             cases.add(
                     new Case(CaseReason.EXCEEDS_CAPTURED, null, null, excess, excess + " " + payoutsFingerprint(null)));
-        } else {
-            new Payouts(books)
-                    .findDoublePayments(payoutsToCheckForDoublePayment()).stream()
-                            .collect(Collectors.groupingBy(
-                                    CaseRules::newestRefundPaid, LinkedHashMap::new, Collectors.toList()))
-                            .forEach((refund, doublePayments) ->
-                                    cases.add(paidTwiceCase(refund.orElse(null), doublePayments)));
         }
+
+        // If more than the payment has left, that case already shows the external money.
+        books.refunds().stream()
+                .filter(refund -> closedRefundMismatch(refund) == CaseReason.PAID_TWICE
+                        || (excess <= 0 && mayBePaidTwice(refund)))
+                .max(Comparator.comparingLong(Refund::id))
+                .ifPresent(newest -> cases.add(paidTwiceCase(newest)));
         return cases;
     }
 
@@ -72,20 +67,18 @@ record CaseRules(PaymentBooks books) {
     private String payoutsFingerprint(@Nullable Refund refund) {
         return Stream.of(
                         refund == null ? Stream.<Outflow>of() : confirmedOutflowsOf(refund).stream(),
-                        books.outflowsForFingerprint(),
-                        books.outflows().stream().filter(outflow -> sumOfRefundsPaidBy(outflow) > 0))
+                        books.outflowsForFingerprint())
                 .flatMap(Function.identity())
                 .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
-                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.paysRefundId() + " " + paid.isPending() + " "
-                        + sumOfRefundsPaidBy(paid))
+                .map(paid -> paid.id() + " " + paid.amount() + " " + paid.paysRefundId() + " " + paid.isPending())
                 .toList()
                 .toString();
     }
 
     /**
-     * A text that changes whenever an outflow fails or comes back, or a refund that an operator requested ends unpaid. Operators may
+     * A text that changes whenever an outflow fails or comes back, or another requester's refund ends unpaid. Operators may
      * have accepted a case because they counted on that money, so the case must then open again.
      */
     private String reversalsFingerprint() {
@@ -97,55 +90,31 @@ record CaseRules(PaymentBooks books) {
                         .toList()
                 + " "
                 + books.refunds().stream()
-                        .filter(refund -> refund.byOperator() && refund.endedUnpaid())
+                        .filter(refund -> !refund.isOfShop() && refund.endedUnpaid())
                         .map(Refund::id)
                         .toList();
     }
 
-    /**
-     * The confirmed outflows that are checked for double payment. Left out are an open dispute, which may still be won, the money of a
-     * refund that is still open, and the refunds that the caller has declared as made earlier by another system.
-     */
-    private List<Payout> payoutsToCheckForDoublePayment() {
-        Map<Long, List<Refund>> paid = new HashMap<>();
-        for (Refund refund : books.refunds()) {
-            confirmedOutflowsOf(refund)
-                    .forEach(outflow -> paid.computeIfAbsent(outflow.id(), id -> new ArrayList<>())
-                            .add(refund));
-        }
-        return books.outflows().stream()
-                .filter(outflow -> outflow.isConfirmed() && !outflow.isHistory())
-                .filter(outflow -> !(outflow.kind() == OutflowKind.DISPUTE && outflow.isPending()))
-                .map(outflow -> new Payout(outflow, paid.getOrDefault(outflow.id(), List.of())))
-                .filter(payout -> payout.refunds().stream()
-                        .allMatch(refund -> refund.state().isClosed()))
-                .toList();
+    private boolean mayBePaidTwice(Refund refund) {
+        return refund.isReportedToCallerAsPaid()
+                && !books.isDeclaredEarlierRefund(refund)
+                && books.duplicateRule().mayBePaidTwice(refund);
     }
 
-    private static Optional<Refund> newestRefundPaid(Payouts.DoublePayment doublePayment) {
-        return doublePayment.others().stream()
-                .flatMap(payout -> payout.refunds().stream())
-                .max(Comparator.comparingLong(Refund::id));
-    }
+    /** The payment's one case of this kind. If operators accept it, further money that we did not pay opens it again. */
+    private Case paidTwiceCase(Refund refund) {
 
-    /**
-     * One case for all payouts that may repeat one refund or, with null, each other. For example, 130 dashboard refunds beside our refund
-     * of 1.00 are one question. The case names the last of them. Its fingerprint lists all, so a further payout opens it again.
-     */
-    private Case paidTwiceCase(@Nullable Refund refund, List<Payouts.DoublePayment> doublePayments) {
-        Outflow last = doublePayments.getLast().outflow();
-        List<String> pairs = doublePayments.stream()
-                .map(each -> each.outflow().id() + " "
-                        + each.others().stream()
-                                .map(other -> other.outflow().id())
-                                .toList())
+        List<Outflow> payouts = Stream.concat(
+                        confirmedOutflowsOf(refund).stream(), books.duplicateRule().notPaidByUs(refund).stream())
                 .toList();
+        List<String> fingerprint =
+                payouts.stream().map(paid -> paid.id() + " " + paid.amount()).toList();
         return new Case(
                 CaseReason.PAID_TWICE,
-                refund == null ? null : refund.id(),
-                last.id(),
-                refund == null ? books.countedMinor(last) : refund.amountMinor(),
-                pairs + " " + payoutsFingerprint(refund));
+                refund.id(),
+                payouts.getLast().id(),
+                refund.amountMinor(),
+                fingerprint.toString());
     }
 
     @Nullable
@@ -154,14 +123,19 @@ record CaseRules(PaymentBooks books) {
             return null;
         }
         List<Outflow> paid = confirmedOutflowsOf(refund);
-        if (paid.isEmpty()) {
-            return refund.isReportedToCallerAsPaid() ? CaseReason.NOT_PAID_AFTER_ALL : null;
-        }
         if (paid.size() > 1) {
-            return refund.paidAnotherWay() && amountLeftFor(refund, paid) < refund.amountMinor()
-                    ? CaseReason.NOT_PAID_AFTER_ALL
-                    : CaseReason.PAID_TWICE;
+            return CaseReason.PAID_TWICE;
         }
+        if (refund.state() == RefundState.PAID_ANOTHER_WAY) {
+            if (paid.isEmpty()) {
+                return isStillPaidByExternalMoney(refund) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+            }
+            return paid.getFirst().isManualPayoutOfRefund() ? null : CaseReason.PAID_TWICE;
+        }
+        if (paid.isEmpty()) {
+            return refund.state() == RefundState.SUCCEEDED ? CaseReason.NOT_PAID_AFTER_ALL : null;
+        }
+
         Outflow solePayout = paid.getFirst();
         Booking booking = refund.booking();
         if (booking != null) {
@@ -172,15 +146,20 @@ record CaseRules(PaymentBooks books) {
             }
             return solePayout.isPending() && !solePayout.isHistory() ? CaseReason.NOT_PAID_AFTER_ALL : null;
         }
-        boolean own = Objects.equals(solePayout.paysRefundId(), refund.id());
-        if (!refund.paidAnotherWay() || (own && solePayout.kind() == OutflowKind.REFUND)) {
-            return CaseReason.SUCCEEDED_AFTER_FAILED;
-        }
-        return own || (coversItsRefunds(solePayout) && !solePayout.isPending()) ? null : CaseReason.NOT_PAID_AFTER_ALL;
+        return CaseReason.SUCCEEDED_AFTER_FAILED;
+    }
+
+    /**
+     * A refund that ends as paid another way has seen all external money of that moment. For example, operators answer "already paid"
+     * because of a dashboard refund of 30.00. If that refund fails, there is less external money than they saw.
+     */
+    private boolean isStillPaidByExternalMoney(Refund refund) {
+        return refund.state() == RefundState.PAID_ANOTHER_WAY
+                && books.duplicateRule().unseenMinor(refund) >= 0;
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
-        if (!refund.isReportedToCallerAsPaid()) {
+        if (!refund.isReportedToCallerAsPaid() || isStillPaidByExternalMoney(refund)) {
             return 0;
         }
         Booking booking = refund.booking();
@@ -210,56 +189,9 @@ record CaseRules(PaymentBooks books) {
                                 && !other.source().isSettlementFileOrOperator());
     }
 
-    private boolean coversItsRefunds(Outflow outflow) {
-        return books.hasKnownAmount(outflow) && books.countedMinor(outflow) >= sumOfRefundsPaidBy(outflow);
-    }
-
-    /** How much of these outflows' money is left for this refund, after deducting the other refunds that the same outflows have paid. */
-    private long amountLeftFor(Refund refund, List<Outflow> paid) {
-        return paid.stream()
-                .mapToLong(outflow ->
-                        books.countedMinor(outflow) - Math.max(0, sumOfRefundsPaidBy(outflow) - refund.amountMinor()))
-                .map(left -> Math.max(0, left))
-                .sum();
-    }
-
-    private long sumOfRefundsPaidBy(Outflow outflow) {
-        long declaredPaidMinor = books.sameDebtAnswers().stream()
-                .filter(answer -> answer.isSameDebt() && Objects.equals(answer.outflowId(), outflow.id()))
-                .map(answer -> books.refund(answer.refundId()))
-                .filter(Refund::paidAnotherWay)
-                .distinct()
-                .mapToLong(Refund::amountMinor)
-                .sum();
-        Refund own = outflow.paysRefundId() == null ? null : books.findRefund(outflow.paysRefundId());
-        if (own == null
-                || !(outflow.kind() == OutflowKind.TRANSFER
-                        ? own.isReportedToCallerAsPaid()
-                        : books.isPayoutReportedToCaller(outflow))) {
-            return declaredPaidMinor;
-        }
-        // The outflow has also paid the refund that it belongs to ("own"), so add that amount, unless operators have
-        // said that "own" and the other refunds that they declared paid by this outflow ask for the same money.
-        boolean isOwedSeparately =
-                (outflow.kind() == OutflowKind.REFUND && !own.matchesWhatWeSent(outflow, books.countedMinor(outflow)))
-                        || books.sameDebtAnswers().stream()
-                                .anyMatch(answer -> answer.isSameDebt()
-                                        && Objects.equals(answer.outflowId(), outflow.id())
-                                        && answer.refundId() != own.id()
-                                        && !answer.isAboutRefund(own));
-        return isOwedSeparately ? declaredPaidMinor + own.amountMinor() : declaredPaidMinor;
-    }
-
-    /** The refund's own confirmed outflows, and those that two operators have named as having already paid the customer for it. */
     private List<Outflow> confirmedOutflowsOf(Refund refund) {
-        Stream<Outflow> others = books.sameDebtAnswers().stream()
-                .filter(answer ->
-                        refund.isReportedToCallerAsPaid() && answer.isSameDebt() && answer.refundId() == refund.id())
-                .flatMap(answer ->
-                        books.outflows().stream().filter(outflow -> Objects.equals(answer.outflowId(), outflow.id())));
-        return Stream.concat(books.unreversedOutflowsOf(refund).stream(), others)
+        return books.unreversedOutflowsOf(refund).stream()
                 .filter(Outflow::isConfirmed)
-                .distinct()
                 .toList();
     }
 }

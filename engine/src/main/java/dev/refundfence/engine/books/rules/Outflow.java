@@ -6,9 +6,7 @@ import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ReportedRefund;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +36,6 @@ public record Outflow(
         @Nullable Instant createdNoLaterThan,
         @Nullable Instant countedAt,
         @Nullable Instant confirmedAt) {
-
-    /**
-     * If we hear of an outside refund only after a refund request, it still counts as the older of the two if the provider dates it this
-     * much before the request. The margin allows for clock differences, and for a customer who asks the caller and its support on the same
-     * day.
-     */
-    private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
 
     /**
      * The reference of an {@link OutflowKind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
@@ -100,37 +91,23 @@ public record Outflow(
         return state() == OutflowState.CONFIRMED;
     }
 
+    /** Whether it is confirmed, and is not an open dispute, which may still be won. */
+    boolean hasLeft() {
+        return isConfirmed() && !(kind == OutflowKind.DISPUTE && isPending());
+    }
+
+    boolean isManualPayoutOfRefund() {
+        return kind == OutflowKind.TRANSFER && paysRefundId != null;
+    }
+
     /** Whether the provider has last shown it as on its way, or a dispute as open. */
     public boolean isPending() {
         return status.proven() == ReportedRefund.Status.PENDING;
     }
 
-    /** When we learnt that this money is gone. For a confirmed dispute that is its loss, not its first report. */
-    Instant learntAt() {
-        return Objects.requireNonNull(kind == OutflowKind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
-    }
-
-    /**
-     * Whether this outflow is older than a request of that time: we knew of it by then, or the provider dates the
-     * refund more than a day earlier. So last month's goodwill refund is older than today's request, even if we hear of
-     * it only now.
-     */
-    boolean predates(Instant request) {
-        return learntAt().isBefore(request)
-                || (kind == OutflowKind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
-    }
-
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
-    }
-
-    /**
-     * Whether it is a refund that the provider's total may have included at that time. A batch's check keeps only that total of an
-     * unregistered payment, so the refunds that we find later go by the provider's date, if they have one.
-     */
-    boolean mayHaveBeenInTotalAt(Instant time) {
-        return kind == OutflowKind.REFUND && (createdNoLaterThan == null || wasPaidOrKnownBefore(time));
     }
 
     /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
@@ -206,7 +183,7 @@ public record Outflow(
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 
-    static boolean isBefore(@Nullable Instant instant, Instant limit) {
+    private static boolean isBefore(@Nullable Instant instant, Instant limit) {
         return instant != null && instant.isBefore(limit);
     }
 }

@@ -4,6 +4,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
@@ -16,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,53 +34,34 @@ public final class PaymentBooks {
     /**
      * One refund request of the payment, and what became of it.
      *
-     * @param newestIdShownToApprover the id of the payment's newest other refund that its approver was shown, or 0; null if nobody has
-     *     approved it
-     * @param asksForAll whether it was requested as all that is left of the payment
-     * @param byOperator whether an operator asked for it, so that its caller may not know of it
+     * @param seenMinor how much external money its requester or operators have seen; see {@link DuplicateRule}
      * @param sent whether we have begun to send it to the provider
      * @param noSendExecuted whether the provider is known to have carried out none of our requests to pay it; false if we made none
      * @param lastUnansweredAt the start of our latest request to pay it that got no answer; null if there is no such request
      * @param refused whether it was refused at acceptance, so that it was never owed
-     * @param hasSeenOtherBalance whether it was refused because its sender had seen another balance. It is then probably the repeat of a
-     *     refund that is paid, and its sender is sent to look at the payment, so nobody is expected to pay it in another way
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
-     * @param paidAnotherWay whether operators have closed it because the customer got the money in another way, such as a bank transfer
      * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
-     * @param batch null unless it is a line of a batch
      */
     public record Refund(
             long id,
             String operationKey,
             long amountMinor,
-            Instant acceptedAt,
-            @Nullable Long newestIdShownToApprover,
+            Requester requester,
+            long seenMinor,
             RefundState state,
-            boolean byOperator,
             boolean sent,
             boolean noSendExecuted,
             @Nullable Instant lastUnansweredAt,
             boolean refused,
             boolean endedUnpaid,
-            boolean paidAnotherWay,
-            @Nullable Booking booking,
-            @Nullable InBatch batch,
-            boolean asksForAll,
-            boolean hasSeenOtherBalance) {
-        /** When the refund was requested. For a batch's line that is the upload of the file. */
-        public Instant requestedAt() {
-            return batch == null ? acceptedAt : batch.uploadedAt();
-        }
-
-        /** Whether both are lines of one uploaded file. Its uploader and approver saw both, so neither is a duplicate of the other. */
-        boolean isOfSameBatchAs(Refund other) {
-            return batch != null
-                    && other.batch() != null
-                    && batch.id() == other.batch().id();
-        }
+            @Nullable Booking booking) {
 
         public boolean isReportedToCallerAsPaid() {
-            return state == RefundState.SUCCEEDED || paidAnotherWay;
+            return state == RefundState.SUCCEEDED || state == RefundState.PAID_ANOTHER_WAY;
+        }
+
+        boolean isOfShop() {
+            return requester instanceof Requester.Shop;
         }
 
         /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
@@ -96,24 +77,6 @@ public final class PaymentBooks {
                     && countedMinor == amountMinor;
         }
 
-        /** Whether {@code other} may request this refund's money again: it is newer, or an operator requested either of them. */
-        boolean mayBeRepeatedBy(Refund other) {
-            return other.id() != id && (other.id() > id || byOperator || other.byOperator());
-        }
-
-        /**
-         * Whether the request was refused or ended unpaid, so that somebody may request the same money under a new operation key. False for
-         * an operator's request that was refused or cancelled.
-         */
-        boolean mayBeReplacedByNewRequest() {
-            return (endedUnpaid || isRefusedButMayBeOwed())
-                    && !(byOperator && (refused || state == RefundState.CANCELLED));
-        }
-
-        boolean isRefusedButMayBeOwed() {
-            return refused && !hasSeenOtherBalance;
-        }
-
         /**
          * Whether it has ended, and the provider has refused every send: in its reply, or later by failing the refund that it had taken.
          *
@@ -125,49 +88,13 @@ public final class PaymentBooks {
                             && outflow.status().proven() == ReportedRefund.Status.FAILED
                             && !outflow.isReversedButContradicted());
             return (state == RefundState.FAILED || state == RefundState.CANCELLED)
-                    && !paidAnotherWay
                     && haveAllFailed
                     && (noSendExecuted || (!own.isEmpty() && lastUnansweredAt == null));
         }
     }
 
-    /**
-     * The uploaded file that a refund is a line of. The upload may be days before the refund was accepted.
-     *
-     * @param firstAskedAt when an earlier file was uploaded that has left a line of this payment unpaid; null if there is none
-     * @param confirmedOutsideMinor null unless the line was confirmed in spite of other money; see {@link ConfirmedMoney}
-     */
-    public record InBatch(
-            long id,
-            Instant uploadedAt,
-            @Nullable Instant firstAskedAt,
-            @Nullable Long confirmedOutsideMinor) {}
-
-    /** The provider's id and amount under which a refund was recorded as paid, and when. */
-    public record Booking(String providerRefundId, Money moved, Instant at) {}
-
-    /**
-     * Two operators' answer to whether an outflow, or another refund, is for the same thing as this refund, such as one returned item.
-     *
-     * @param otherRefundId the other refund that the answer is about, or that the operators took for the same thing; null if the answer
-     *     concerns no other refund
-     * @param isSameDebt true for "that outflow has paid this refund"; false for "the customer is owed both"
-     */
-    public record SameDebtAnswer(
-            long refundId,
-            @Nullable Long outflowId,
-            @Nullable Long otherRefundId,
-            boolean isSameDebt,
-            Instant at) {
-        /** Whether the answer is about this outflow, and was given after we last learnt that its money is gone. */
-        boolean isCurrentForOutflow(Outflow outflow) {
-            return Objects.equals(outflowId, outflow.id()) && !at.isBefore(outflow.learntAt());
-        }
-
-        boolean isAboutRefund(Refund other) {
-            return Objects.equals(otherRefundId, other.id());
-        }
-    }
+    /** The provider's id and amount under which a refund was recorded as paid. */
+    public record Booking(String providerRefundId, Money moved) {}
 
     /**
      * The payment's balance.
@@ -218,33 +145,30 @@ public final class PaymentBooks {
 
     private final Money captured;
     private final ReadState readState;
-    private final @Nullable Instant firstRefusedAt;
+    private final int duplicateThresholdPercent;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
     private final List<Outflow> outflows;
-    private final List<SameDebtAnswer> sameDebtAnswers;
+
     private final SummedRefunds summedRefunds;
     private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
     /**
      * Takes copies. Each list must have its oldest element first.
      *
-     * @param firstRefusedAt when we first refused one of the caller's requests for this payment, even one that we did not store; null if we
-     *     have refused none
+     * @param duplicateThresholdPercent see {@link DuplicateRule}
      */
     public PaymentBooks(
             Money captured,
-            @Nullable Instant firstRefusedAt,
+            int duplicateThresholdPercent,
             Collection<Refund> refunds,
             List<Outflow> outflows,
-            List<SameDebtAnswer> answers,
             SummedRefunds summed,
             ReadState read) {
         this.readState = read;
         this.summedRefunds = summed;
         this.captured = captured;
-        this.firstRefusedAt = firstRefusedAt;
+        this.duplicateThresholdPercent = duplicateThresholdPercent;
         this.outflows = List.copyOf(outflows);
-        this.sameDebtAnswers = List.copyOf(answers);
         refunds.forEach(refund -> this.refunds.put(refund.id(), refund));
         for (Outflow outflow : outflows) {
             if (outflow.lowersBalance() && outflow.paysRefundId() != null) {
@@ -259,7 +183,7 @@ public final class PaymentBooks {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
         return new PaymentBooks(
-                captured, firstRefusedAt, changed.values(), outflows, sameDebtAnswers, summedRefunds, readState);
+                captured, duplicateThresholdPercent, changed.values(), outflows, summedRefunds, readState);
     }
 
     public PaymentBooks with(Outflow outflow) {
@@ -267,15 +191,40 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(
-                captured, firstRefusedAt, refunds(), changed, sameDebtAnswers, summedRefunds, readState);
+        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), changed, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, firstRefusedAt, refunds(), outflows, sameDebtAnswers, rest, readState);
+        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), outflows, rest, readState);
+    }
+
+    /**
+     * A copy in which the refund is an operator's new request to pay its amount by hand, so that the gate can decide on it as on a send.
+     * The transfer that the operator's proposal has already recorded is left out.
+     */
+    public PaymentBooks withManualPayoutOf(Refund refund, long seenMinor) {
+
+        var payout = new Refund(
+                refund.id(),
+                refund.operationKey(),
+                refund.amountMinor(),
+                new Requester.Operator(""),
+                seenMinor,
+                RefundState.READY,
+                false,
+                false,
+                null,
+                false,
+                false,
+                null);
+        List<Outflow> others = outflows.stream()
+                .filter(outflow -> !(outflow.isManualPayoutOfRefund() && paysRefund(outflow, refund::equals)))
+                .toList();
+        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), others, summedRefunds, readState)
+                .with(payout);
     }
 
     public ReadState readState() {
@@ -284,11 +233,6 @@ public final class PaymentBooks {
 
     public Money captured() {
         return captured;
-    }
-
-    @Nullable
-    Instant firstRefusedAt() {
-        return firstRefusedAt;
     }
 
     SummedRefunds summedRefunds() {
@@ -308,41 +252,9 @@ public final class PaymentBooks {
         return refunds.values();
     }
 
-    List<SameDebtAnswer> sameDebtAnswers() {
-        return sameDebtAnswers;
-    }
-
-    /** When this refund's money may first have been requested: by this refund, or by an earlier refused or unpaid request. */
-    Instant firstRequestedAt(Refund refund) {
-        Instant firstUploadedAt = refund.batch() == null ? null : refund.batch().firstAskedAt();
-        return Stream.concat(
-                        Stream.concat(Stream.ofNullable(firstRefusedAt), Stream.ofNullable(firstUploadedAt)),
-                        refunds.values().stream()
-                                .filter(other -> other.mayBeReplacedByNewRequest() || other.isRefusedButMayBeOwed())
-                                .map(Refund::acceptedAt))
-                .reduce(refund.requestedAt(), BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-
     /** The minor units of all outflows that lower the balance. May exceed the captured amount. */
     public long givenBackMinor() {
         return sumCountedMinor(Outflow::lowersBalance);
-    }
-
-    /** Whether two operators, or whoever has started the refund's batch, have said that it is owed in addition to this outflow. */
-    boolean isAlsoOwed(Refund refund, Outflow outflow) {
-        return operatorsSaidAlsoOwed(refund, answer -> answer.isCurrentForOutflow(outflow))
-                || new ConfirmedMoney(this).separates(refund, outflow);
-    }
-
-    /** The same for another refund. */
-    boolean isAlsoOwed(Refund refund, Refund other) {
-        return operatorsSaidAlsoOwed(refund, answer -> answer.isAboutRefund(other))
-                || new ConfirmedMoney(this).separates(refund, other);
-    }
-
-    private boolean operatorsSaidAlsoOwed(Refund refund, Predicate<SameDebtAnswer> about) {
-        return sameDebtAnswers.stream()
-                .anyMatch(answer -> !answer.isSameDebt() && answer.refundId() == refund.id() && about.test(answer));
     }
 
     public @Nullable Refund findRefund(long id) {
@@ -369,7 +281,7 @@ public final class PaymentBooks {
         return outflow.amount() != null && outflow.amount().currency().equals(captured.currency());
     }
 
-    /** Whether the outflow is exactly what we sent for a refund, which has no other outflow and cannot be replacing an unpaid request. */
+    /** Whether the outflow is exactly what we sent for a refund, which has no other outflow. */
     boolean isSoleExpectedPayoutOfItsRefund(Outflow outflow) {
         return isSoleExpectedPayoutAmong(Outflow::lowersBalance, outflow);
     }
@@ -379,36 +291,13 @@ public final class PaymentBooks {
         return refund != null
                 && refund.matchesSendAndNeverEndedUnpaid(outflow, countedMinor(outflow))
                 && (refund.booking() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
-                && !mayReplaceUnpaidRequest(refund)
                 && unreversedOutflowsOf(refund).stream().filter(counted).count() == 1;
     }
 
-    /**
-     * Whether an operator requested the refund while the payment has an unpaid request. The operator may have meant to replace that
-     * request, which the caller may repeat too.
-     */
-    boolean mayReplaceUnpaidRequest(Refund refund) {
-        return refund.byOperator()
-                && (firstRefusedAt != null
-                        || refunds.values().stream()
-                                .anyMatch(other -> other.id() != refund.id() && other.mayBeReplacedByNewRequest()));
-    }
-
-    /** Whether any refund request for the payment was refused or ended unpaid, so that somebody may pay the customer in another way. */
-    public boolean hasUnpaidRequest() {
-        return firstRefusedAt != null || refunds.values().stream().anyMatch(Refund::mayBeReplacedByNewRequest);
-    }
-
-    /** Whether an earlier request for the payment was refused or ended unpaid, so that this refund may be its retry. */
-    boolean followsUnpaidRequest(Refund refund) {
-        return Outflow.isBefore(firstRefusedAt, refund.acceptedAt())
-                || refunds.values().stream()
-                        .anyMatch(first -> first.id() < refund.id() && first.mayBeReplacedByNewRequest());
-    }
-
-    private boolean paysOperatorsRefund(Outflow outflow) {
+    /** Whether the outflow belongs to one of our refunds that passes the test. */
+    boolean paysRefund(Outflow outflow, Predicate<Refund> test) {
         Refund refund = refunds.get(outflow.paysRefundId());
-        return refund != null && refund.byOperator();
+        return refund != null && test.test(refund);
     }
 
     /** Whether one of our refunds already represents the outflow, so that it is not listed separately for callers. */
@@ -450,17 +339,17 @@ public final class PaymentBooks {
     }
 
     /**
-     * Whether only the caller's own refunds have taken money from the payment, each as it was sent and confirmed by the provider, and
+     * Whether only the caller's single refunds have taken money from the payment, each as it was sent and confirmed by the provider, and
      * operators have nothing to decide. The refunds then need not be checked against each other for duplicates.
      */
     public boolean isPlain() {
         return readState == ReadState.NOT_NEEDED
-                && openRefunds().noneMatch(Refund::byOperator)
-                && refunds.values().stream().noneMatch(Refund::paidAnotherWay)
+                && openRefunds().allMatch(Refund::isOfShop)
+                && refunds.values().stream().noneMatch(refund -> refund.state() == RefundState.PAID_ANOTHER_WAY)
                 && outflows.stream()
                         .noneMatch(outflow -> outflow.lowersBalance()
                                 ? !isSoleExpectedPayoutOfItsRefund(outflow)
-                                        || paysOperatorsRefund(outflow)
+                                        || !paysRefund(outflow, Refund::isOfShop)
                                         || isUnprovenOrContradicted(outflow)
                                 : outflow.isDismissedButShownPaid() || outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
@@ -471,7 +360,7 @@ public final class PaymentBooks {
 
     /** Whether nobody has asked us for a refund: the caller has at most declared refunds by another system. Needs all refunds loaded. */
     public boolean hasNoRefundRequestToUs() {
-        return firstRefusedAt == null && refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
+        return refunds.values().stream().allMatch(this::isDeclaredEarlierRefund);
     }
 
     /**
@@ -501,7 +390,7 @@ public final class PaymentBooks {
         return refunds.values().stream().filter(refund -> refund.sent() && !isDeclaredEarlierRefund(refund));
     }
 
-    private boolean isDeclaredEarlierRefund(Refund refund) {
+    boolean isDeclaredEarlierRefund(Refund refund) {
         return unreversedOutflowsOf(refund).stream().anyMatch(Outflow::isHistory);
     }
 
@@ -511,13 +400,6 @@ public final class PaymentBooks {
                 .filter(refund -> !refund.sent())
                 .mapToLong(refund -> remainingReservation(refund, Outflow::lowersBalance))
                 .sum();
-    }
-
-    /** Whether a request was refused or ended unpaid, or any outflow, even a reversed one, belongs to no refund. */
-    public boolean hasUnpaidRequestOrOutsideOutflow() {
-        return firstRefusedAt != null
-                || refunds.values().stream().anyMatch(refund -> refund.endedUnpaid() || refund.isRefusedButMayBeOwed())
-                || outflows.stream().anyMatch(outflow -> outflow.paysRefundId() == null);
     }
 
     /**
@@ -553,7 +435,7 @@ public final class PaymentBooks {
 
     // The part of the refund's amount that its own outflows do not cover. Money that was paid elsewhere and then
     // assigned to the refund frees no reservation, because our own request may have been executed too.
-    private long remainingReservation(Refund refund, Predicate<Outflow> which) {
+    long remainingReservation(Refund refund, Predicate<Outflow> which) {
         return Math.max(
                 0,
                 refund.amountMinor()
@@ -632,9 +514,15 @@ public final class PaymentBooks {
                 .toList();
     }
 
-    /** The payment's other outflows and refunds that may have paid the customer what this refund asks for, or may be about to. */
-    public SameDebt sameDebt(Refund refund) {
-        return new SameDebt(this, refund);
+    public DuplicateRule duplicateRule() {
+        return new DuplicateRule(this, duplicateThresholdPercent);
+    }
+
+    /** Whether lost disputes have taken the whole payment. A dispute of unknown amount or in another currency may be partial. */
+    public boolean isWhollyChargedBack() {
+        return sumCountedMinor(outflow ->
+                        outflow.kind() == OutflowKind.DISPUTE && outflow.hasLeft() && hasKnownAmount(outflow))
+                >= captured.minor();
     }
 
     /** The payment's cases: all that operators must decide about it, except for refunds in manual review. */
@@ -660,7 +548,7 @@ public final class PaymentBooks {
         return outflows.stream()
                 .filter(outflow -> outflow.isConfirmed()
                         && (!isSoleExpectedPayoutAmong(Outflow::isConfirmed, outflow)
-                                || paysOperatorsRefund(outflow)
+                                || !paysRefund(outflow, Refund::isOfShop)
                                 || outflow.watched()));
     }
 
@@ -670,8 +558,13 @@ public final class PaymentBooks {
                 .filter(outflow -> outflow.lowersBalance() && !isSoleExpectedPayoutOfItsRefund(outflow));
     }
 
-    private Stream<Refund> openRefunds() {
+    Stream<Refund> openRefunds() {
         return refunds.values().stream().filter(refund -> !refund.state().isClosed());
+    }
+
+    /** The sum of the {@link #countedMinor} of these outflows. */
+    public long sumMinor(List<Outflow> which) {
+        return which.stream().mapToLong(this::countedMinor).reduce(0, Outflow::cappedSum);
     }
 
     long sumCountedMinor(Predicate<Outflow> which) {

@@ -19,6 +19,7 @@ public sealed interface Decision {
                         "reschedule: " + r.next().word() + " in " + OperatorText.formatDuration(r.after())
                                 + ", because " + r.why().text();
                     case Fail f -> "fail: " + f.code();
+                    case PaidByChargeback p -> "close: a lost dispute has taken the whole payment";
                     case ManualReview r ->
                         "review: " + r.reason().word() + ", because " + r.why().text();
                 });
@@ -30,6 +31,7 @@ public sealed interface Decision {
             case Complete c -> CallReport.Verdict.COMPLETE;
             case Reschedule r -> CallReport.Verdict.RESCHEDULE;
             case Fail f -> CallReport.Verdict.FAIL;
+            case PaidByChargeback p -> CallReport.Verdict.FAIL;
             case ManualReview r -> CallReport.Verdict.MANUAL_REVIEW;
         };
     }
@@ -42,6 +44,9 @@ public sealed interface Decision {
 
     /** No money moved and none will: record the failure and release the reserved amount. {@code code} is the provider's. */
     record Fail(String code) implements Decision {}
+
+    /** A lost dispute has taken the whole payment, so the refund ends as paid another way. */
+    record PaidByChargeback() implements Decision {}
 
     record ManualReview(ReviewReason reason, Explanation why) implements Decision {}
 

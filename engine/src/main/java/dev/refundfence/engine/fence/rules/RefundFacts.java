@@ -152,7 +152,7 @@ public record RefundFacts(
                         .equals(sends.getFirst());
     }
 
-    boolean isLatestCallNotFound() {
+    public boolean isLatestCallNotFound() {
         return !calls.isEmpty() && calls.getLast().isLookUpWithOutcome(OutcomeKind.NOT_FOUND);
     }
 

@@ -45,6 +45,8 @@ public final class RefundPolicy {
     /** A payment is read again after this fraction of the wait so far: an hour after a day. Its webhook ends the wait earlier. */
     private static final int CAPTURE_POLLS_PER_WAIT = 24;
 
+    private static final String NO_SAFE_RESEND = "; a resend could pay twice";
+
     private final RefundFacts facts;
     private final ProviderContract contract;
     private final Instant now;
@@ -82,6 +84,7 @@ public final class RefundPolicy {
             case ManualReview review -> new Reschedule(NextAction.RECONCILE, wait, review.why());
             case Complete complete -> complete;
             case Fail fail -> fail;
+            case Decision.PaidByChargeback paid -> paid;
         };
     }
 
@@ -102,7 +105,7 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
-                review(ReviewReason.AMBIGUOUS_LOOKUP, "the look-up found " + ambiguous.candidates());
+                review(ReviewReason.OUTCOME_UNKNOWN, "the look-up found " + ambiguous.candidates());
             // Money moved or will move, but not as requested: an operator must decide what to record.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };
@@ -125,7 +128,7 @@ public final class RefundPolicy {
         // Example: our pending 50.00 are cancelled in the dashboard, and the provider deletes them. A wrong API key
         // finds nothing either, so the refund is neither failed nor sent again.
         if (AbsenceCheck.hasVanished(facts, contract)) {
-            return review(ReviewReason.NO_RESEND_GUARANTEE, "the provider accepted the refund, and no longer knows it");
+            return review(ReviewReason.OUTCOME_UNKNOWN, "the provider accepted the refund, and no longer knows it");
         }
         // Example: Stripe has queued 45.00, and the seller disconnects. We can no longer learn how that refund ends.
         if (facts.isLatestCallStoppedBy(StopReason.SELLER_DISCONNECTED)) {
@@ -277,7 +280,7 @@ public final class RefundPolicy {
         String text = refusal + ", but another send may have been carried out";
         // Look-ups that find nothing do not prove that nothing was paid, so this ends in review, never in failure.
         if (absenceCheck.isConfirmed() || isUnknownForTooLong()) {
-            return review(ReviewReason.DECLINED_AFTER_UNKNOWN, text);
+            return review(ReviewReason.OUTCOME_UNKNOWN, text);
         }
         Duration wait = switch (facts.action()) {
             case SEND -> contract.lookup().visibilityDelay();
@@ -301,11 +304,12 @@ public final class RefundPolicy {
             case REVIEW -> new ManualReview(consequence.review(), why);
             case REVIEW_UNLESS_SENT ->
                 mayHavePaid ? retryOrReview(notSent, why) : new ManualReview(consequence.review(), why);
-            case FAIL ->
-                mayHavePaid
-                        ? retryOrReview(notSent, why)
-                        : new Fail(notSent.reason().word());
+            case FAIL -> mayHavePaid ? retryOrReview(notSent, why) : endUnsent(notSent.reason());
         };
+    }
+
+    private static Decision endUnsent(StopReason reason) {
+        return reason == StopReason.DISPUTE_LOST ? new Decision.PaidByChargeback() : new Fail(reason.word());
     }
 
     private Decision retryOrReview(NotSent notSent, Explanation why) {
@@ -328,7 +332,7 @@ public final class RefundPolicy {
                         timeUntilReview(wait),
                         Backoff.longer(poll, Duration.between(wait.since(), now).dividedBy(CAPTURE_POLLS_PER_WAIT)));
             case SELLER_DISCONNECTED -> Backoff.shorter(timeUntilReview(wait), poll);
-            case PAYMENT_UNREAD, STALLED -> Backoff.delayAfterTries(countFailedTries());
+            case STALLED -> Backoff.delayAfterTries(countFailedTries());
             default -> Backoff.atLeastRetryAfter(Backoff.delayAfterTries(tries), notSent);
         };
         return new Reschedule(actionToRetry(), Backoff.longer(Backoff.MIN_WAIT, pause), why);
@@ -474,7 +478,9 @@ public final class RefundPolicy {
                     absenceCheck.untilNextLookUp(now), text + "; too early or too few look-ups to mean anything");
         }
         // Enough look-ups have found nothing, but a resend is safe only while the provider still remembers the key.
-        return isResendAllowedNow() ? resendOrReview(text) : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+        return isResendAllowedNow()
+                ? resendOrReview(text)
+                : review(ReviewReason.OUTCOME_UNKNOWN, text + NO_SAFE_RESEND);
     }
 
     /**
@@ -535,7 +541,7 @@ public final class RefundPolicy {
         // If the key would be too old by the time of the resend, go to review now.
         return sinceFirstSend().plus(wait).compareTo(contract.resendWindow()) < 0
                 ? new Reschedule(NextAction.SEND, wait, Explanation.because(text + "; the same key may be sent again"))
-                : review(ReviewReason.NO_RESEND_GUARANTEE, text);
+                : review(ReviewReason.OUTCOME_UNKNOWN, text + NO_SAFE_RESEND);
     }
 
     /** Whether the provider still remembers the key, so that a resend is safe. {@link SendRules} checks again just before the send. */

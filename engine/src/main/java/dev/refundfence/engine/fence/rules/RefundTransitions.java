@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence.rules;
 import static dev.refundfence.refund.RefundState.CANCELLED;
 import static dev.refundfence.refund.RefundState.FAILED;
 import static dev.refundfence.refund.RefundState.MANUAL_REVIEW;
+import static dev.refundfence.refund.RefundState.PAID_ANOTHER_WAY;
 import static dev.refundfence.refund.RefundState.READY;
 import static dev.refundfence.refund.RefundState.RETURNED;
 import static dev.refundfence.refund.RefundState.RUNNING;
@@ -30,12 +31,14 @@ public final class RefundTransitions {
     private static final List<Row> ROWS = List.of(
             new Row(null, TransitionCause.ACCEPTED, READY, "refund.accepted"),
             new Row(null, TransitionCause.REFUSED, FAILED, "refund.failed"),
+            new Row(null, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
             new Row(null, TransitionCause.DECLARED, SUCCEEDED, null),
             new Row(READY, TransitionCause.CLAIMED, RUNNING, null),
             new Row(RUNNING, TransitionCause.TAKEN_OVER, RUNNING, null),
             new Row(RUNNING, TransitionCause.COMPLETED, SUCCEEDED, "refund.succeeded"),
             new Row(RUNNING, TransitionCause.RESCHEDULED, READY, null),
             new Row(RUNNING, TransitionCause.FAILED, FAILED, "refund.failed"),
+            new Row(RUNNING, TransitionCause.DISPUTE_LOST, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(RUNNING, TransitionCause.REVIEW, MANUAL_REVIEW, "refund.manual_review"),
             new Row(READY, TransitionCause.DATA_LOSS, MANUAL_REVIEW, "refund.manual_review"),
             new Row(READY, TransitionCause.CANCELLED, CANCELLED, "refund.cancelled"),
@@ -46,23 +49,25 @@ public final class RefundTransitions {
             new Row(MANUAL_REVIEW, TransitionCause.BOTH_OWED, READY, null),
             new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(MANUAL_REVIEW, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(MANUAL_REVIEW, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY_EVENT),
-            new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY_EVENT),
+            new Row(MANUAL_REVIEW, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(MANUAL_REVIEW, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
             new Row(SUCCEEDED, TransitionCause.RETURNED, RETURNED, "refund.returned"),
             // Operators correct a closed refund whose real outcome differs from the one that we reported. A new event
             // reports the correction.
             new Row(SUCCEEDED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(FAILED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(RETURNED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
+            new Row(PAID_ANOTHER_WAY, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(CANCELLED, TransitionCause.CONFIRM_SUCCEEDED, SUCCEEDED, "refund.succeeded"),
             new Row(SUCCEEDED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(FAILED, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
-            new Row(RETURNED, TransitionCause.CONFIRM_NOTHING_MOVED, RETURNED, "refund.returned"),
-            new Row(SUCCEEDED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY_EVENT),
-            new Row(FAILED, TransitionCause.PAID_ANOTHER_WAY, FAILED, PAID_ANOTHER_WAY_EVENT),
-            new Row(RETURNED, TransitionCause.PAID_ANOTHER_WAY, RETURNED, PAID_ANOTHER_WAY_EVENT),
-            new Row(FAILED, TransitionCause.ALREADY_PAID, FAILED, PAID_ANOTHER_WAY_EVENT),
-            new Row(RETURNED, TransitionCause.ALREADY_PAID, RETURNED, PAID_ANOTHER_WAY_EVENT));
+            new Row(PAID_ANOTHER_WAY, TransitionCause.CONFIRM_NOTHING_MOVED, FAILED, "refund.failed"),
+            new Row(SUCCEEDED, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(FAILED, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(RETURNED, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(PAID_ANOTHER_WAY, TransitionCause.MANUAL_PAYOUT, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(PAID_ANOTHER_WAY, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(FAILED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT),
+            new Row(RETURNED, TransitionCause.ALREADY_PAID, PAID_ANOTHER_WAY, PAID_ANOTHER_WAY_EVENT));
 
     private record StateAndCause(@Nullable RefundState from, TransitionCause cause) {}
 

@@ -1,12 +1,8 @@
 package dev.refundfence.engine.fence.rules;
 
 import dev.refundfence.core.NextAction;
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.provider.StopReason;
 import java.time.Instant;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +19,7 @@ public record SendFacts(
 
         Claim claim,
         Refund refund,
-        Payment payment) {
+        PayoutFacts payout) {
 
     /**
      * A worker's exclusive, time-limited right to make one provider call for the refund: a send, or a look-up of its outcome.
@@ -39,38 +35,9 @@ public record SendFacts(
      * The refund that is to be sent or looked up.
      *
      * @param lacksApproval whether it needs an approval and has none
-     * @param neededOperator whether it needed an approval or has been in review
-     * @param overruled the stop reasons that brought it to review, and despite which operators have ordered it to be sent
+     * @param hasWaitingProposal whether an operator's decision about it awaits a second operator
+     * @param cancelRequested whether its batch is cancelled, and no send can have paid it
      */
     public record Refund(
-            long id,
-            RefundFacts history,
-            boolean lacksApproval,
-            boolean cancelRequested,
-            boolean neededOperator,
-            Set<StopReason> overruled) {
-
-        public Refund {
-            overruled = Set.copyOf(overruled);
-        }
-    }
-
-    /**
-     * The refund's payment.
-     *
-     * @param refundWithoutPayment whether the provider has reported refunds without naming their payment, which may be this one
-     * @param read the payment as just fetched from the provider; {@link PaymentRead#NOT_READ} if it was not fetched, or has changed
-     *     since
-     */
-    public record Payment(
-            PaymentBooks books, boolean disputed, RefundWithoutPayment refundWithoutPayment, PaymentRead read) {}
-
-    /** Whether the provider has reported a refund without naming its payment, so that it may be of this payment. */
-    public enum RefundWithoutPayment {
-        NONE,
-        /** A refund was reported without its payment, but the send need not wait: fetching this payment lists it if it belongs here. */
-        LISTED,
-        /** A refund was reported without its payment, and the send must wait until a look-up of that refund names the payment. */
-        AWAITED
-    }
+            RefundFacts history, boolean lacksApproval, boolean hasWaitingProposal, boolean cancelRequested) {}
 }

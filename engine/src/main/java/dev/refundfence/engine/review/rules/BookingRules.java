@@ -22,7 +22,7 @@ public record BookingRules(DecisionFacts facts) {
     Details suggestedDetails() {
         return Stream.concat(
                         facts.outflowsPayingRefund(OutflowKind.REFUND).stream(),
-                        facts.sameDebt().outflowsThatMayHavePaid().stream()
+                        facts.externalMoney().outflows().stream()
                                 .filter(outflow ->
                                         outflow.kind() == OutflowKind.REFUND && outflow.paysRefundId() == null))
                 .findFirst()

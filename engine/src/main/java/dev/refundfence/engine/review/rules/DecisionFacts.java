@@ -2,13 +2,13 @@ package dev.refundfence.engine.review.rules;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.SameDebt;
-import dev.refundfence.engine.books.rules.SameDebt.Verdict;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.provider.ReviewReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -102,8 +102,52 @@ public record DecisionFacts(
         return job == null ? null : refund().operationKey();
     }
 
-    public SameDebt sameDebt() {
-        return books.sameDebt(refund());
+    /** Whether the refund is in review as a possible duplicate. Only then does {@code both_owed} send it. */
+    public boolean isInReviewAsPossibleDuplicate() {
+        return reviewed().reviewReason() == ReviewReason.POSSIBLE_DUPLICATE;
+    }
+
+    /** The money that is external to the refund's requester. */
+    public DuplicateRule.ExternalMoney externalMoney() {
+        return books.duplicateRule().externalTo(refund());
+    }
+
+    /** The books as the gate sees a manual payout of the refund. It has seen nothing until operators answer {@code both_owed}. */
+    PaymentBooks booksOfManualPayout() {
+        return books.withManualPayoutOf(refund(), reviewed().hasBothOwedAnswer() ? refund().seenMinor() : 0);
+    }
+
+    /** The books on which {@code both_owed} is decided: those of the send that it releases, or else those of a manual payout. */
+    private PaymentBooks booksOfNextPayout() {
+        return isInReviewAsPossibleDuplicate() ? books : booksOfManualPayout();
+    }
+
+    boolean isNextPayoutPossibleDuplicate() {
+        PaymentBooks next = booksOfNextPayout();
+        return next.duplicateRule().isPossibleDuplicate(next.refund(reviewed().id()));
+    }
+
+    /** What operators are shown, and what counts as seen once they answer {@code both_owed}. */
+    public ReviewState.ExternalMoney externalMoneyOfNextPayout() {
+
+        if (job == null) {
+            return ReviewState.ExternalMoney.NONE;
+        }
+
+        PaymentBooks next = booksOfNextPayout();
+        PaymentBooks.Refund payout = next.refund(job.id());
+        DuplicateRule.ExternalMoney external = next.duplicateRule().externalTo(payout);
+        return new ReviewState.ExternalMoney(
+                Stream.concat(external.outflows().stream(), books.outflowsAwaitingConfirmation().stream())
+                        .filter(outflow -> !Objects.equals(job.id(), outflow.paysRefundId()))
+                        .distinct()
+                        .map(books::entry)
+                        .toList(),
+                external.openRefunds().stream()
+                        .map(PaymentBooks.Refund::operationKey)
+                        .toList(),
+                external.minor(),
+                payout.seenMinor());
     }
 
     /** Null unless the payment has an outflow with this id. */
@@ -166,26 +210,6 @@ public record DecisionFacts(
                 .toList();
     }
 
-    private List<Outflow> possibleDuplicateOutflows() {
-        return job == null
-                ? List.of()
-                : Stream.concat(
-                                Stream.concat(
-                                        sameDebt().outflowsThatMayHavePaid().stream(),
-                                        sameDebt().dismissedOutflowsShownAsPaid().stream()),
-                                books.outflowsAwaitingConfirmation().stream()
-                                        .filter(outflow -> !Objects.equals(job.id(), outflow.paysRefundId())))
-                        .toList();
-    }
-
-    private List<String> possibleDuplicateKeys() {
-        return job == null
-                ? List.of()
-                : sameDebt().refunds(Verdict.POSSIBLE).stream()
-                        .map(PaymentBooks.Refund::operationKey)
-                        .toList();
-    }
-
     private List<Case> casesOfSubject() {
         return cases.stream()
                 .filter(stored -> job == null || Objects.equals(job.id(), stored.refundId()))
@@ -197,6 +221,7 @@ public record DecisionFacts(
      * Waiting proposals store it, so a release that changes the digested text voids them all.
      */
     public String version() {
+        ReviewState.ExternalMoney external = externalMoneyOfNextPayout();
         List<@Nullable Object> facts = new ArrayList<>();
         Collections.addAll(
                 facts,
@@ -206,10 +231,12 @@ public record DecisionFacts(
                 changeMarks.readVersion(),
                 changeMarks.disputeWebhookDates(),
                 newestResolution == null ? null : newestResolution.id(),
-                Stream.concat(outflowsOfSubject().stream(), possibleDuplicateOutflows().stream())
+                Stream.concat(
+                                outflowsOfSubject().stream(),
+                                external.outflows().stream().map(PaymentBooks.OutflowEntry::outflow))
                         .map(outflow -> outflow.fingerprint() + " " + outflow.confirmedAt())
                         .toList(),
-                possibleDuplicateKeys(),
+                external.openRefunds(),
                 casesOfSubject().stream()
                         .map(Case::stored)
                         .map(stored -> stored.id() + " " + stored.accepted())
@@ -262,8 +289,7 @@ public record DecisionFacts(
                 version(),
                 choices,
                 outflowsOfSubject().stream().map(books::entry).toList(),
-                possibleDuplicateOutflows().stream().map(books::entry).toList(),
-                possibleDuplicateKeys(),
+                externalMoneyOfNextPayout(),
                 otherMoney(),
                 disputed(),
                 disputes.open(),

@@ -12,12 +12,10 @@ import java.util.List;
  *
  * @param outsideMinor what was given back elsewhere, such as in the provider's dashboard
  * @param refundsMinor the sum of the requested amounts of the other refunds that are {@link #paidOrUnfinishedRefunds}
- * @param newestRefundId the highest row id of those refunds, which changes with each new one; 0 if there is none
- * @param hasSameAmount whether one of those refunds has the same amount as this refund
  */
-public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefundId, boolean hasSameAmount) {
+public record OtherMoney(long outsideMinor, long refundsMinor) {
 
-    public static final OtherMoney NONE = new OtherMoney(0, 0, 0, false);
+    public static final OtherMoney NONE = new OtherMoney(0, 0);
 
     static OtherMoney of(PaymentBooks books, PaymentBooks.Refund own, long outsideMinor) {
         List<PaymentBooks.Refund> others = paidOrUnfinishedRefunds(books).stream()
@@ -25,9 +23,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
                 .toList();
         return new OtherMoney(
                 outsideMinor,
-                others.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum(),
-                others.stream().mapToLong(PaymentBooks.Refund::id).max().orElse(0),
-                others.stream().anyMatch(other -> other.amountMinor() == own.amountMinor()));
+                others.stream().mapToLong(PaymentBooks.Refund::amountMinor).sum());
     }
 
     /** The succeeded and open refunds, and those that we ended as unpaid but that the provider seems to have paid after all. */
@@ -52,8 +48,7 @@ public record OtherMoney(long outsideMinor, long refundsMinor, long newestRefund
         if (refundsMinor > 0) {
             effect += (outsideMinor > 0 ? " and " : " beside ")
                     + new Money(refundsMinor, amount.currency())
-                    + " in other refunds up to id " + newestRefundId
-                    + (hasSameAmount ? " including the same amount" : "");
+                    + " in other refunds";
         }
         return effect;
     }

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.fence.rules.PayoutFacts;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.OutflowKind;
@@ -11,6 +13,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +59,8 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
     /** The provider's answer to {@link #requiredQuery}, whose refunds are stored already, and the database's time before that call. */
     public record CompletedRead(PaymentRead answer, Instant askedAt) {}
 
-    /** Whether the decision must wait for other refunds that may be under way. */
-    public boolean waitsForOtherRefunds(Resolution resolution) {
+    /** Whether the decision is a manual payout that must pass the gate. */
+    public boolean passesGate(Resolution resolution) {
         return resolution == Resolution.PAID_ANOTHER_WAY && needsProvidersCurrentRefunds(resolution);
     }
 
@@ -71,33 +74,30 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
      *
      * @param read null if not needed
      * @param isRefundWithoutPaymentAwaited whether the provider has yet to name the payment of a refund that a read at {@link #askedAt}
-     *     may have missed; ignored unless the decision {@link #waitsForOtherRefunds}
+     *     may have missed; ignored unless the decision {@link #passesGate}
      */
     public @Nullable Refused refusal(
             Resolution resolution, @Nullable CompletedRead read, boolean isRefundWithoutPaymentAwaited) {
-        Refused refused = read == null ? null : refusalByProviderReply(resolution, read.answer());
-        if (refused != null || !waitsForOtherRefunds(resolution)) {
-            return refused;
+        if (passesGate(resolution)) {
+            PaymentBooks books = facts.booksOfManualPayout();
+            PaymentBooks.Refund payout = books.refund(facts.reviewed().id());
+            return ResolutionRules.refusalByGate(new PayoutFacts(
+                    books,
+                    payout,
+                    facts.disputed(),
+                    isRefundWithoutPaymentAwaited
+                            || books.mayOtherUnpaidRefundStillBePaid(payout, contract, askedAt(read)),
+                    read == null ? PaymentRead.NOT_READ : read.answer(),
+                    Set.of()));
         }
-        // A provider's refund whose payment is still unknown may be this payment's. We hold the payment's lock, so none
-        // can be attached to it unnoticed.
-        if (isRefundWithoutPaymentAwaited) {
-            return new Refused(
-                    Obstacle.MAY_BE_PAID,
-                    "a refund was reported whose payment is not known yet: try again when it has been looked up");
-        }
-        return facts.books().mayOtherUnpaidRefundStillBePaid(facts.refund(), contract, askedAt(read))
-                ? new Refused(
-                        Obstacle.MAY_BE_PAID,
-                        "a send of another refund of this payment got no answer, and may still be carried out: try again later")
+        return resolution == Resolution.RECORD_TRANSFER && read != null
+                ? refusalToConfirmTransfer(read.answer())
                 : null;
     }
 
-    private @Nullable Refused refusalByProviderReply(Resolution resolution, PaymentRead read) {
-        // This decision moves no money, so it stays possible even if the provider does not answer.
-        if (resolution == Resolution.ALREADY_PAID) {
-            return null;
-        }
+    /** A recorded transfer is a fact, so it passes no gate. The read only shows whether it was recorded on the right payment. */
+    private static @Nullable Refused refusalToConfirmTransfer(PaymentRead read) {
+
         if (read instanceof PaymentRead.Described shown && shown.capture() == Capture.AWAITED) {
             return new Refused(
                     Obstacle.PAYMENT_UNREAD,
@@ -109,48 +109,13 @@ public record PaymentReadRules(DecisionFacts facts, ProviderContract contract) {
         }
         // Refusing the approval is safe, because the transfer has lowered the balance since it was proposed. It stays
         // on the operators' list until the payment's id is verified.
-        if (resolution == Resolution.RECORD_TRANSFER) {
-            return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
-                    ? new Refused(
-                            Obstacle.PAYMENT_UNREAD,
-                            "the provider did not show a payment under this id (" + notSent.why()
-                                    + "): try again. If you have"
-                                    + " checked the id there, use confirm_outflow on the transfer; if it is wrong, dismiss the transfer,"
-                                    + " have the caller correct the id, and record the transfer again")
-                    : null;
-        }
-        String adviceIfPaidAnyway = "; if you have checked it there and paid anyway, "
-                + (facts.outflowsPayingRefund(OutflowKind.TRANSFER).isEmpty()
-                        ? "use record_transfer on the payment"
-                        : "use confirm_outflow on the transfer, and propose this again");
-        return switch (read) {
-            case PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint) ->
-                new Refused(
+        return read instanceof PaymentRead.NoAnswer(ProviderOutcome.NotSent notSent, var hint)
+                ? new Refused(
                         Obstacle.PAYMENT_UNREAD,
-                        "the provider did not say what has left this payment (" + notSent.why() + "): try again"
-                                + adviceIfPaidAnyway);
-            case PaymentRead.Described shown
-            when !shown.captured().currency().equals(facts.currency()) ->
-                new Refused(
-                        Obstacle.PAYMENT_UNREAD,
-                        "the provider took this payment in " + shown.captured().currency()
-                                + ", so its refunds cannot be compared: end its open refunds, and have the caller correct the currency"
-                                + adviceIfPaidAnyway);
-            case PaymentRead.Described shown
-            when shown.captured().minor() < facts.payment().captured().minor() ->
-                new Refused(
-                        Obstacle.PAYMENT_UNREAD,
-                        "the provider shows only " + shown.captured()
-                                + " as captured under this payment's id: have the caller correct the amount"
-                                + adviceIfPaidAnyway);
-            case PaymentRead.Described shown when shown.disputeOpen() -> ResolutionRules.DISPUTED;
-            case PaymentRead.Described shown ->
-                shown.coverage() == PaymentRead.RefundCoverage.EXPLAINED
-                        ? null
-                        : new Refused(
-                                Obstacle.PAYMENT_UNREAD,
-                                "the provider has refunded more of this payment than its list explains: try again"
-                                        + adviceIfPaidAnyway);
-        };
+                        "the provider did not show a payment under this id (" + notSent.why()
+                                + "): try again. If you have"
+                                + " checked the id there, use confirm_outflow on the transfer; if it is wrong, dismiss the transfer,"
+                                + " have the caller correct the id, and record the transfer again")
+                : null;
     }
 }

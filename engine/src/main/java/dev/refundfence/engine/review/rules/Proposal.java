@@ -27,9 +27,7 @@ public record Proposal(
                     "resolution: " + word + " is about a " + (resolution.isAboutPayment() ? "payment" : "refund"));
         }
         boolean confirmsSuccess = resolution == Resolution.CONFIRM_SUCCEEDED;
-        boolean namesOutflow = resolution == Resolution.ALREADY_PAID
-                || resolution == Resolution.CONFIRM_OUTFLOW
-                || resolution == Resolution.DISMISS_OUTFLOW;
+        boolean namesOutflow = resolution == Resolution.CONFIRM_OUTFLOW || resolution == Resolution.DISMISS_OUTFLOW;
         requirePresentExactlyIf(word, "provider_refund_id", confirmsSuccess, details.providerRefundId());
         requirePresentExactlyIf(word, "outflow", namesOutflow, details.outflow());
         requirePresentExactlyIf(word, "case_id", resolution == Resolution.ACCEPT_DIFFERENCE, details.caseId());

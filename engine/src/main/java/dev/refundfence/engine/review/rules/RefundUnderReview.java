@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
  * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
+ * @param hasBothOwedAnswer whether operators have answered {@code both_owed} for it
  */
 public record RefundUnderReview(
         long id,
@@ -24,6 +25,7 @@ public record RefundUnderReview(
         SendHistory sends,
         int reportCount,
         boolean hasUnreadEvidence,
+        boolean hasBothOwedAnswer,
         Approval approval) {
 
     /**

@@ -3,12 +3,14 @@ package dev.refundfence.engine.review.rules;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.books.rules.SameDebt.Verdict;
+import dev.refundfence.engine.fence.rules.PayoutFacts;
+import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.rules.AloneAllowance;
 import dev.refundfence.engine.review.rules.DecisionFacts.Case;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
+import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.MoneyEffect;
 import dev.refundfence.engine.types.OutflowKind;
@@ -34,7 +36,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             Obstacle.MAY_BE_PAID,
             "a report contradicts our records: try again when the payment has been read, or decide its case");
 
-    static final Refused DISPUTED = new Refused(
+    private static final Refused DISPUTED = new Refused(
             Obstacle.PAYMENT_DISPUTED,
             "the payment is disputed, so the customer's bank may give the money back; wait until the dispute is decided");
 
@@ -42,11 +44,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
      * The review reasons with which the customer may not be owed the money at all. For example, a transfer of 80.00 for a payment that was
      * never collected would be a gift. No transfer is accepted then.
      */
-    private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS = Set.of(
-            ReviewReason.REFUSAL_UNCLEAR,
-            ReviewReason.NOT_CAPTURED,
-            ReviewReason.CAPTURED_LESS,
-            ReviewReason.PAYMENT_DISPUTED);
+    private static final Set<ReviewReason> POSSIBLY_NOT_OWED_REASONS =
+            Set.of(ReviewReason.REFUSAL_UNCLEAR, ReviewReason.NOT_CAPTURED, ReviewReason.PAYMENT_DISPUTED);
 
     /** The details that an operator will probably give to {@code confirm_succeeded}; none if that does not apply. */
     public Details suggestedDetails() {
@@ -90,7 +89,10 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         }
         return switch (resolution) {
             case SEND -> false;
-            case LOOK_UP_AGAIN, SEND_AGAIN -> isInReview();
+            case LOOK_UP_AGAIN -> isInReview();
+            // For a possible duplicate, the answer that sends is both_owed.
+            case SEND_AGAIN ->
+                isInReview() && !(facts.isInReviewAsPossibleDuplicate() && facts.isNextPayoutPossibleDuplicate());
             case SEND_WITHOUT_REVERSAL -> isInReview() && wasDeclinedWithReversal();
             case CONFIRM_NOTHING_MOVED -> isInReview() || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case CONFIRM_SUCCEEDED ->
@@ -106,9 +108,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         || (closedRefundMismatch() == CaseReason.BOOKING_DIFFERS
                                 && !facts.outflowsPayingRefund(OutflowKind.TRANSFER)
                                         .isEmpty());
-            case ALREADY_PAID ->
-                mayStillBeOwed() && !facts.sameDebt().outflowsThatMayHavePaid().isEmpty();
-            case BOTH_OWED -> mayStillBeOwed() && hasPossibleDuplicates();
+            case ALREADY_PAID -> mayStillBeOwed() && facts.externalMoney().minor() > 0;
+            case BOTH_OWED -> mayStillBeOwed() && facts.isNextPayoutPossibleDuplicate();
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 facts.books().outflows().stream().anyMatch(outflow -> wouldChangeOutflow(resolution, outflow));
             case ACCEPT_DIFFERENCE -> facts.cases().stream().anyMatch(ResolutionRules::isOpenAcceptableCase);
@@ -123,12 +124,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         Outflow outflow = facts.outflow(details.outflow());
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(loaded);
-            case ALREADY_PAID ->
-                facts.sameDebt().outflowsThatMayHavePaid().contains(outflow)
-                        ? null
-                        : new Refused(
-                                Obstacle.NOT_APPLICABLE,
-                                "outflow must be the id of a confirmed suspect of this refund");
+
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 outflow != null && wouldChangeOutflow(resolution, outflow)
                         ? null
@@ -163,17 +159,11 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         () -> resolution == Resolution.CONFIRM_NOTHING_MOVED && stuckPendingOutflow() != null
                                 ? refusalIfPaidOrEvidenceUnread(List.of())
                                 : refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
-                        () -> resolution == Resolution.ALREADY_PAID
-                                ? refusalIfMayHaveBounced(facts.outflow(details.outflow()))
-                                : refusalIfLaterRefundMayReplaceIt(),
                         () -> sendRules().refusalToEndUnpaid());
             case SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
                 firstRefusal(
                         this::refusalIfCancelled,
                         () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
-                        () -> refusalIfPossibleDuplicates(
-                                facts.sameDebt().outflows(Verdict.LIKELY),
-                                facts.sameDebt().refundsToAnswerBeforeLeavingReview()),
                         () -> resolution == Resolution.SEND_AGAIN
                                 ? sendRules().refusalToResend()
                                 : sendRules().refusalToSendUnderNewKey());
@@ -184,7 +174,10 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                 ? null
                                 : firstRefusal(
                                         this::refusalIfCancelled,
-                                        this::refusalIfMayBePaidElsewhere,
+                                        () -> refusalByGate(PayoutFacts.ofRecords(
+                                                facts.booksOfManualPayout(),
+                                                facts.reviewed().id(),
+                                                facts.disputed())),
                                         () -> sendRules().refusalToEndUnpaid(),
                                         this::refusalIfPossiblyNotOwed));
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
@@ -262,22 +255,29 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 : null;
     }
 
-    private @Nullable Refused refusalIfMayBePaidElsewhere() {
-        if (facts.disputed()) {
-            return DISPUTED;
-        }
-        if (facts.books().readState() != PaymentBooks.ReadState.NOT_NEEDED) {
-            return AWAITS_PROVIDER_CHECK;
-        }
-        List<Outflow> awaited = facts.books().outflowsAwaitingConfirmation().stream()
-                .filter(outflow ->
-                        !facts.outflowsPayingRefund(OutflowKind.TRANSFER).contains(outflow))
-                .toList();
-        return awaited.isEmpty()
-                ? refusalIfPossibleDuplicates(
-                        facts.sameDebt().outflows(Verdict.POSSIBLE),
-                        facts.sameDebt().refunds(Verdict.POSSIBLE))
-                : refusalForUnconfirmed(awaited.getLast());
+    /** Why the gate stops a manual payout with these facts; null if it does not. */
+    static @Nullable Refused refusalByGate(PayoutFacts payout) {
+        return SendRules.findReasonsToStop(payout).stream()
+                .findFirst()
+                .map(ResolutionRules::toRefusal)
+                .orElse(null);
+    }
+
+    private static Refused toRefusal(BeginAnswer.Refused stop) {
+        return switch (stop.reason()) {
+            case DISPUTED -> DISPUTED;
+            case POSSIBLE_DUPLICATE ->
+                new Refused(Obstacle.MAY_BE_PAID, stop.note() + ": answer already_paid or both_owed first");
+            case OTHER_MONEY_UNCONFIRMED ->
+                new Refused(Obstacle.MAY_BE_PAID, stop.note() + ": try again when that is settled");
+            case DISPUTE_LOST, EXCEEDS_REFUNDABLE -> new Refused(Obstacle.MAY_BE_PAID, stop.note());
+            default ->
+                new Refused(
+                        Obstacle.PAYMENT_UNREAD,
+                        stop.note()
+                                + ": check the payment and its registration, and try again; if you have paid anyway, use"
+                                + " record_transfer on the payment, or confirm_outflow on a transfer that is already recorded");
+        };
     }
 
     private @Nullable Refused refusalIfPossiblyNotOwed() {
@@ -299,45 +299,10 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                 .orElse(null);
     }
 
-    /**
-     * Refuses {@code confirm_nothing_moved} for a refund closed as paid another way, while another refund may pay for the same thing.
-     * Told that this refund is unpaid, the caller would request the money again.
-     */
-    private @Nullable Refused refusalIfLaterRefundMayReplaceIt() {
-        return facts.refund().paidAnotherWay()
-                ? refusalIfPossibleDuplicates(List.of(), facts.sameDebt().refunds(Verdict.POSSIBLE))
-                : null;
-    }
-
-    /** Refuses {@code already_paid} if the named outflow may have bounced or, while none is named, if every candidate outflow may have. */
-    private @Nullable Refused refusalIfMayHaveBounced(@Nullable Outflow named) {
-        List<Outflow> suspects = named == null ? facts.sameDebt().outflowsThatMayHavePaid() : List.of(named);
-        return suspects.stream().allMatch(Outflow::mayHaveComeBack)
-                ? new Refused(
-                        Obstacle.MAY_BE_PAID,
-                        suspects.getFirst().describe()
-                                + " may have come back; wait for its look-up, or use confirm_outflow or dismiss_outflow")
-                : null;
-    }
-
     private static Refused refusalForUnconfirmed(Outflow reported) {
         return new Refused(
                 Obstacle.MAY_BE_PAID,
                 reported.describe() + " was reported for this payment; wait until it is confirmed or refuted");
-    }
-
-    private static @Nullable Refused refusalIfPossibleDuplicates(
-            List<Outflow> outflows, List<PaymentBooks.Refund> later) {
-        return Stream.concat(
-                        outflows.stream().map(Outflow::describe),
-                        later.stream().map(refund -> "the refund " + refund.operationKey()))
-                .findFirst()
-                .map(
-                        suspect -> new Refused(
-                                Obstacle.MAY_BE_PAID,
-                                suspect
-                                        + " may pay the same debt: decide first whether it does (already_paid) or not (both_owed)"))
-                .orElse(null);
     }
 
     /**
@@ -401,7 +366,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         ReviewReason reason = facts.reviewed().reviewReason();
         boolean isStuck = contract.lookup().ways().isEmpty()
                 ? reason == ReviewReason.PENDING_TOO_LONG
-                : reason == ReviewReason.NO_RESEND_GUARANTEE;
+                : reason == ReviewReason.OUTCOME_UNKNOWN
+                        && facts.history().facts().isLatestCallNotFound();
         return isStuck && own.size() == 1 && own.getFirst().isPending() ? own.getFirst() : null;
     }
 
@@ -409,7 +375,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return switch (resolution) {
             case LOOK_UP_AGAIN -> MoneyEffect.NONE;
             case SEND, SEND_AGAIN, SEND_WITHOUT_REVERSAL -> MoneyEffect.SEND;
-            case BOTH_OWED -> isInReviewAsPossibleDuplicate() ? MoneyEffect.SEND : MoneyEffect.OWE;
+            case BOTH_OWED -> facts.isInReviewAsPossibleDuplicate() ? MoneyEffect.SEND : MoneyEffect.OWE;
             case CONFIRM_SUCCEEDED -> MoneyEffect.BOOK;
             case CONFIRM_NOTHING_MOVED -> MoneyEffect.RELEASE;
             case PAID_ANOTHER_WAY, ALREADY_PAID -> MoneyEffect.CLOSE;
@@ -420,11 +386,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             case RECORD_TRANSFER -> MoneyEffect.RECORD;
             case MOVE_PAYMENT -> MoneyEffect.MOVE;
         };
-    }
-
-    /** Whether the refund is in review because the customer may have been paid elsewhere. Only then does {@code both_owed} send it. */
-    public boolean isInReviewAsPossibleDuplicate() {
-        return facts.reviewed().reviewReason() == ReviewReason.REFUNDED_OUTSIDE;
     }
 
     private static boolean wouldChangeOutflow(Resolution resolution, Outflow outflow) {
@@ -454,10 +415,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         }
         return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;
-            case FAILED, RETURNED ->
-                !facts.refund().refused()
-                        && (!facts.refund().paidAnotherWay()
-                                || closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL);
+            case FAILED, RETURNED -> !facts.refund().refused();
+            case PAID_ANOTHER_WAY -> closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
     }
@@ -468,12 +427,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return request != null
                 && facts.history().facts().hasDeclinedSend()
                 && contract.fields().hasReversal().test(request);
-    }
-
-    private boolean hasPossibleDuplicates() {
-        return !facts.sameDebt().outflowsThatMayHavePaid().isEmpty()
-                || !facts.sameDebt().dismissedOutflowsShownAsPaid().isEmpty()
-                || !facts.sameDebt().refunds(Verdict.POSSIBLE).isEmpty();
     }
 
     private @Nullable CaseReason closedRefundMismatch() {

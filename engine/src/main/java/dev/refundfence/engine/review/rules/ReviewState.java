@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
- * @param suspects other outflows that may have paid the customer for the same thing; {@code already_paid} names a confirmed one
- * @param laterRefunds the operation keys of other refunds that may ask for the same thing
+ * @param external the money that may already have paid the refund; empty if this is about a payment
  * @param otherMoney what else was or may be given back from the refund's payment; {@link OtherMoney#NONE} if this is about a payment
  * @param cases the questions for operators about the refund's money or, for a payment, all of its questions
  * @param proposal the id of the decision that a second operator can approve now; null if there is none
@@ -26,14 +25,27 @@ public record ReviewState(
         String version,
         List<Choice> choices,
         List<PaymentBooks.OutflowEntry> outflows,
-        List<PaymentBooks.OutflowEntry> suspects,
-        List<String> laterRefunds,
+        ExternalMoney external,
         OtherMoney otherMoney,
         boolean disputed,
         List<OpenDispute> openDisputes,
         List<StoredCase> cases,
         @Nullable Long proposal,
         @Nullable String effect) {
+
+    /**
+     * The money that {@code already_paid} and {@code both_owed} are about. Amounts are minor units.
+     *
+     * @param outflows the confirmed outflows, followed by those that still await confirmation
+     * @param openRefunds the operation keys of the open refunds
+     * @param minor the sum of the confirmed outflows and the open refunds
+     * @param seenMinor how much of that the requester or operators have already seen
+     */
+    public record ExternalMoney(
+            List<PaymentBooks.OutflowEntry> outflows, List<String> openRefunds, long minor, long seenMinor) {
+
+        public static final ExternalMoney NONE = new ExternalMoney(List.of(), List.of(), 0, 0);
+    }
 
     /**
      * A decision that fits the present state of the refund or payment.
@@ -59,15 +71,6 @@ public record ReviewState(
 
     /** An open dispute. {@code amount} is null if the provider named none. {@code since}: when its newest report came. */
     public record OpenDispute(String id, @Nullable Money amount, Instant since) {}
-
-    /**
-     * The payment's other money, if that is one confirmed outflow, such as a dashboard refund of 15.00; else null. A row of a list can
-     * show that much, so only then may {@code both_owed} be decided for many refunds at once.
-     */
-    public PaymentBooks.@Nullable OutflowEntry soleSuspect() {
-        boolean isSole = suspects.size() == 1 && laterRefunds.isEmpty() && otherMoney.refundsMinor() == 0 && !disputed;
-        return isSole && suspects.getFirst().outflow().isConfirmed() ? suspects.getFirst() : null;
-    }
 
     public List<Choice> offered() {
         return choices.stream().filter(choice -> choice.obstacle() == null).toList();

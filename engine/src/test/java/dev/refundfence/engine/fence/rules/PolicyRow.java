@@ -15,9 +15,9 @@ enum PolicyRow {
     AMBIGUOUS(
             "Ambiguous",
             "several refunds match, or one that may be another operation's",
-            "review ambiguous_lookup",
+            "review outcome_unknown",
             """
-            ambiguous | send 0 unknown, look-up 3600 ambiguous | ambiguous | usual | 3601 | review ambiguous_lookup
+            ambiguous | send 0 unknown, look-up 3600 ambiguous | ambiguous | usual | 3601 | review outcome_unknown
             """),
     MISMATCH("Mismatch", "amount, currency or payment differ from the request", "review amount_mismatch", """
             mismatch | send 0 mismatch | mismatch | usual | 1 | review amount_mismatch
@@ -38,10 +38,10 @@ enum PolicyRow {
     VANISHED(
             "Pending",
             "the provider no longer shows the refund, and its absence is confirmed",
-            "review no_resend_guarantee",
+            "review outcome_unknown",
             """
-            vanished | send 0 pending, look-up 100 not_found, look-up 400 not_found | pending | usual | 401 | review no_resend_guarantee
-            vanished while queued | send 0 pending, look-up 100 not_found, look-up 400 not_found | queued | usual | 401 | review no_resend_guarantee
+            vanished | send 0 pending, look-up 100 not_found, look-up 400 not_found | pending | usual | 401 | review outcome_unknown
+            vanished while queued | send 0 pending, look-up 100 not_found, look-up 400 not_found | queued | usual | 401 | review outcome_unknown
             """),
     QUEUED(
             "Pending",
@@ -122,8 +122,8 @@ enum PolicyRow {
             replayed for ever    | send 0 declined, send 604799 declined                     | replayed | usual | 604800 | review insufficient_balance
             """),
     DECLINED_FOR_NOW(
-            "Declined", "every send was refused, for another cause that can be fixed", "review refused_for_now", """
-            the only send | send 0 declined | for_now | usual | 1 | review refused_for_now
+            "Declined", "every send was refused, for another cause that can be fixed", "review fix_and_resend", """
+            the only send | send 0 declined | for_now | usual | 1 | review fix_and_resend
             """),
     DECLINED_FOR_A_DISPUTE(
             "Declined",
@@ -183,14 +183,14 @@ enum PolicyRow {
     DECLINED_UNRESOLVED(
             "Declined",
             "another send may have been executed, no such resend is allowed, and absence is confirmed or `unknown-for` has passed",
-            "review declined_after_unknown",
+            "review outcome_unknown",
             """
-            not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | declined | usual | 3601 | review declined_after_unknown
-            not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | not_found | usual | 3601 | review declined_after_unknown
-            limit reached                          | send 0 unknown, send 400 declined, look-up 7199 not_found | declined  | usual | 7200 | review declined_after_unknown
-            refused twice in a row | send 0 unknown, send 400 declined, send 800 declined, look-up 861 not_found, look-up 3600 not_found | no_money | usual | 3601 | review declined_after_unknown
-            the key is too old for a resend | send 0 declined, send 90000 unknown, look-up 90061 not_found, look-up 93600 not_found | no_money | usual | 93601 | review declined_after_unknown
-            the look-up never settled it            | send 0 unknown, send 400 declined, look-up 7199 unknown | unknown | usual | 7200 | review declined_after_unknown
+            not-found confirmed                    | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | declined | usual | 3601 | review outcome_unknown
+            not-found confirmed, decided by itself | send 0 unknown, send 400 declined, look-up 461 not_found, look-up 3600 not_found | not_found | usual | 3601 | review outcome_unknown
+            limit reached                          | send 0 unknown, send 400 declined, look-up 7199 not_found | declined  | usual | 7200 | review outcome_unknown
+            refused twice in a row | send 0 unknown, send 400 declined, send 800 declined, look-up 861 not_found, look-up 3600 not_found | no_money | usual | 3601 | review outcome_unknown
+            the key is too old for a resend | send 0 declined, send 90000 unknown, look-up 90061 not_found, look-up 93600 not_found | no_money | usual | 93601 | review outcome_unknown
+            the look-up never settled it            | send 0 unknown, send 400 declined, look-up 7199 unknown | unknown | usual | 7200 | review outcome_unknown
             """),
     NOT_SENT("NotSent", "repeat the same action with backoff", "reschedule", """
             the same again                     | send 0 not_sent                                                                                                                                           | not_sent  | usual | 1           | reschedule send 1.0s
@@ -245,9 +245,10 @@ enum PolicyRow {
             at once           | claim-send 0                  | exceeds | usual | 1 | review exceeds_refundable
             after a refusal   | send 0 declined, claim-send 1 | exceeds | usual | 2 | review exceeds_refundable
             """),
-    NOT_SENT_OUTSIDE("NotSent", "a refund made elsewhere may have paid the same debt", "review refunded_outside", """
-            at once  | claim-send 0                 | outside | usual | 1 | review refunded_outside
-            a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | outside | usual | 4001 | review refunded_outside
+    NOT_SENT_OUTSIDE(
+            "NotSent", "a refund made elsewhere may have paid the same debt", "review possible_duplicate", """
+            at once  | claim-send 0                 | outside | usual | 1 | review possible_duplicate
+            a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | outside | usual | 4001 | review possible_duplicate
             """),
     NOT_SENT_CURRENCY(
             "NotSent", "the provider took the payment in another currency", "fail payment_currency_differs", """
@@ -260,8 +261,8 @@ enum PolicyRow {
             "NotSent", "the payment is of a kind that is not supported", "review payment_unsupported", """
             at once | claim-send 0 | unsupported | usual | 1 | review payment_unsupported
             """),
-    NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review refused_for_now", """
-            at once | claim-send 0 | no_payment | usual | 1 | review refused_for_now
+    NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review fix_and_resend", """
+            at once | claim-send 0 | no_payment | usual | 1 | review fix_and_resend
             """),
     NOT_SENT_WAITS("NotSent", "it waits for a capture; `unknown-for` does not run", "reschedule", """
             a capture              | stopped 0 not_captured, stopped 2159800 not_captured | not_captured | usual | 2159900 | reschedule send 100.0s
@@ -408,12 +409,12 @@ enum PolicyRow {
     NOT_FOUND_NO_GUARANTEE(
             "NotFound",
             "absence is confirmed, and the contract does not allow a resend",
-            "review no_resend_guarantee",
+            "review outcome_unknown",
             """
-            at key life less margin | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82792 | review no_resend_guarantee
-            it would be too late    | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82791 | review no_resend_guarantee
-            nothing promised        | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | nothing | 3601  | review no_resend_guarantee
-            no key is taken         | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | keyless | 3601  | review no_resend_guarantee
+            at key life less margin | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82792 | review outcome_unknown
+            it would be too late    | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | usual   | 82791 | review outcome_unknown
+            nothing promised        | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | nothing | 3601  | review outcome_unknown
+            no key is taken         | send 0 unknown, look-up 60.000001 not_found, look-up 3600 not_found | not_found | keyless | 3601  | review outcome_unknown
             """),
     NOT_FOUND_LAST_RESEND(
             "NotFound",

@@ -43,7 +43,7 @@ class SendRulesTest {
             paused                                  | PAUSED              |
             paused, disputed                        | PAUSED              | DISPUTED
             lost after, unapproved, disputed        | DISPUTE_LOST        |
-            lost before                             | REFUNDED_OUTSIDE    |
+            lost before                             | POSSIBLE_DUPLICATE    |
             unapproved, disputed                    | NOT_APPROVED        | APPROVAL
             disputed, transfer                      | DISPUTED            | DISPUTED
             transfer, exceeded                      | TRANSFER_UNAPPROVED |
@@ -53,14 +53,14 @@ class SendRulesTest {
             hint of 5 before                        | OTHER_MONEY_UNCONFIRMED    |
             hint of 5 after, 30 before              | OTHER_MONEY_UNCONFIRMED    |
             5 before                                |                     |
-            5 before, another ended unpaid          | REFUNDED_OUTSIDE    |
-            5 after                                 | REFUNDED_OUTSIDE    |
-            30 before, old key                      | REFUNDED_OUTSIDE    |
+            5 before, another ended unpaid          | POSSIBLE_DUPLICATE    |
+            5 after                                 | POSSIBLE_DUPLICATE    |
+            30 before, old key                      | POSSIBLE_DUPLICATE    |
             30 before, both owed                    |                     |
-            30 before, 5 after, both owed           | REFUNDED_OUTSIDE    |
+            30 before, 5 after, both owed           | POSSIBLE_DUPLICATE    |
             reversed 30 after                       |                     |
             our other 30 after                      |                     |
-            our other 30 after, another ended unpaid | REFUNDED_OUTSIDE   |
+            our other 30 after, another ended unpaid | POSSIBLE_DUPLICATE   |
             old key                                 | KEY_TOO_OLD         |
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {

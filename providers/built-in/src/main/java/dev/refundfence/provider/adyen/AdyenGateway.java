@@ -151,7 +151,7 @@ final class AdyenGateway extends HttpGateway {
         }
         String type = body.string("errorType");
         if (FIXABLE_REFUSAL_CODES.contains(code) && Set.of(400, 403, 422).contains(status)) {
-            return new Declined("error_" + code, ReviewReason.REFUSED_FOR_NOW, false);
+            return new Declined("error_" + code, ReviewReason.FIX_AND_RESEND, false);
         }
         if ((status == 401 || status == 403) && type.equals("security")) {
             return new NotSent(StopReason.CREDENTIALS_REFUSED);

@@ -71,7 +71,7 @@ final class MollieReplies {
 
     private static ReviewReason reviewReason(int status, String detail) {
         if (status == 404) {
-            return ReviewReason.REFUSED_FOR_NOW;
+            return ReviewReason.FIX_AND_RESEND;
         }
         if (CHARGED_BACK.matcher(detail).find()) {
             return ReviewReason.PAYMENT_DISPUTED;

@@ -204,7 +204,7 @@ final class PayPalReplies {
             return new Declined(code, ReviewReason.REFUSAL_UNCLEAR, false);
         }
         if (FIXABLE_REFUSAL_ISSUES.matcher(issue).matches()) {
-            return new Declined(code, ReviewReason.REFUSED_FOR_NOW, false);
+            return new Declined(code, ReviewReason.FIX_AND_RESEND, false);
         }
         return FINAL_REFUSAL_ISSUES.matcher(issue).matches() ? new Declined(code) : null;
     }

@@ -329,7 +329,7 @@ final class StripeReplies {
                 return Optional.empty();
             }
             boolean replayed = "true".equals(reply.headers().get("idempotent-replayed"));
-            ReviewReason review = reply.status() == 404 ? ReviewReason.REFUSED_FOR_NOW : reviewReason(code, body);
+            ReviewReason review = reply.status() == 404 ? ReviewReason.FIX_AND_RESEND : reviewReason(code, body);
             return Optional.of(review == null ? new Declined(code) : new Declined(code, review, replayed));
         }
 
@@ -351,7 +351,7 @@ final class StripeReplies {
                 return ReviewReason.REVERSAL_REFUSED;
             }
             if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {
-                return ReviewReason.REFUSED_FOR_NOW;
+                return ReviewReason.FIX_AND_RESEND;
             }
             return FINAL_REFUSAL_CODES.contains(code) || saysAlreadyRefundedOrDisputed(body)
                     ? null
