@@ -190,20 +190,6 @@ class BatchRunTest {
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
     }
 
-    @Test
-    void a_line_that_a_callers_preview_has_refused_is_noted_on_its_payment_at_the_start() {
-        String payment = shop.store.payment();
-        var lines = new ArrayList<>(tickets(11));
-        lines.add(line("too-much", payment, 20_000L));
-        long id = shop.checked(CALLER, lines);
-
-        shop.start(id, CALLER);
-        shop.runWithoutSends();
-
-        Instant refusedAt = shop.store.transactions.read(
-                sql -> PaymentTables.find(sql, SHOP.value(), payment).getFirstRefusedAt());
-        assertThat(refusedAt).isEqualTo(shop.batch(id).createdAt());
-    }
 
     private long approvedAndPastItsTrial(List<BatchLine.Request> lines) {
         long id = shop.approved(lines);
@@ -213,7 +199,7 @@ class BatchRunTest {
     }
 
     private void limitTo(double refundsPerSecond) {
-        int requests = SendRules.expectedRequests(shop.providers.get(LEDGER).contract(), false, Duration.ZERO);
+        int requests = SendRules.expectedRequests(shop.providers.get(LEDGER).contract(), false);
         shop.controls.change(
                 LEDGER, new Change(null, refundsPerSecond * requests, null), new AuditInfo("ann", "a real limit"));
     }

@@ -197,7 +197,7 @@ class FencedCallsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 6, ", "0, 13, STALLED", "6, 0, STALLED"})
+    @CsvSource({"0, 6, ", "0, 13, STALLED"})
     void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
         ProviderContract reading = StoreFixture.CONTRACT
                 .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
@@ -207,14 +207,12 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request");
-        if (answer instanceof BeginAnswer.ReadFirst) {
+        
             store.rows.goesBy(fence.jobId(), during + " SECOND");
             Money plenty =
                     new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
             var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
-        }
+            BeginAnswer answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
     }

@@ -95,7 +95,8 @@ class TransitionsTest {
             case COMPLETED -> completed(store.sending());
             case RESCHEDULED -> rescheduled(store.sending());
             case FAILED -> failed(store.refused());
-            case REVIEW -> reviewed(store.sending());
+            case DISPUTE_LOST -> throw new UnsupportedOperationException("TODO");
+case REVIEW -> reviewed(store.sending());
             case CANCELLED -> cancelled(row.from() == RefundState.READY ? store.accepted() : in(row.from()));
             case DATA_LOSS -> afterDataLoss(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
@@ -108,7 +109,7 @@ class TransitionsTest {
             case CONFIRM_SUCCEEDED -> booked(row.from());
             case CONFIRM_NOTHING_MOVED ->
                 decided(withoutItsMoney(row.from()), Resolution.CONFIRM_NOTHING_MOVED, Details.NONE);
-            case PAID_ANOTHER_WAY -> paidAnotherWay(row.from());
+            case MANUAL_PAYOUT -> paidAnotherWay(row.from());
             case ALREADY_PAID -> alreadyPaid(in(row.from()));
             case RETURNED -> store.returned(store.closedAsSucceeded().jobId());
         };
@@ -148,7 +149,8 @@ class TransitionsTest {
             case FAILED -> store.closedAsFailed().jobId();
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
             case CANCELLED -> cancelled(store.accepted());
-            case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+            case PAID_ANOTHER_WAY -> withoutItsMoney(RefundState.FAILED);
+case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
         };
         store.rows.sendsWereBegun(job, "2 HOUR");
         return job;

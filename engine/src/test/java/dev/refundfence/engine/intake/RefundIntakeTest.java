@@ -1,5 +1,7 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -191,15 +193,11 @@ class RefundIntakeTest {
     void a_line_of_a_file_is_held_during_a_dispute() {
         String payment = store.payment();
         store.rows.dispute(payment);
-        var at = store.payments
-                .find(StoreFixture.SHOP, payment)
-                .orElseThrow()
-                .payment()
-                .providerRef();
-        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true);
-        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, null, 0, null, null);
+        
+        var terms = new Requester.Batch(1, "ann", true);
+        var line = StoreFixture.request(payment, 3_000);
 
-        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, terms, line));
+        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, line, terms, 0));
 
         assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
     }

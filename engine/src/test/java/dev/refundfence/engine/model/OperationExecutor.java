@@ -89,7 +89,7 @@ final class OperationExecutor {
         boolean idle = ManualSteps.isIdleAndUnpaid(world.job);
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
-            case SUCCEEDED, FAILED, RETURNED -> "Closed";
+            case SUCCEEDED, FAILED, RETURNED, PAID_ANOTHER_WAY -> "Closed";
             case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : idle ? "Cancelled" : "InProgress";
         };
     }

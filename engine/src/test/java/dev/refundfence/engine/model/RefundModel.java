@@ -84,7 +84,7 @@ final class RefundModel implements Model<World> {
         return switch (job.state) {
             case READY, RUNNING, MANUAL_REVIEW -> open(world);
             case SUCCEEDED -> succeeded(world);
-            case FAILED, CANCELLED, RETURNED -> closedAsNotMoved(world);
+            case FAILED, CANCELLED, RETURNED, PAID_ANOTHER_WAY -> closedAsNotMoved(world);
         };
     }
 

@@ -78,7 +78,7 @@ class RaceTest {
     private static String stands(RefundJobsRecord job) {
         boolean goesOn = switch (job.getState()) {
             case READY, RUNNING -> true;
-            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED -> false;
+            case MANUAL_REVIEW, SUCCEEDED, FAILED, RETURNED, CANCELLED, PAID_ANOTHER_WAY -> false;
         };
         return job.getState().word() + " " + job.getAttempt()
                 + (goesOn ? " " + job.getNextAction().word() : "");

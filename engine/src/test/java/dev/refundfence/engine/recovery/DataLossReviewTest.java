@@ -1,5 +1,7 @@
 package dev.refundfence.engine.recovery;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
@@ -71,7 +73,7 @@ class DataLossReviewTest {
     @Test
     void refund_held_for_approval_still_needs_its_approval() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         long held = store.rows.jobId(request.key());
         store.recoverFromDataLoss();
         assertUnsentInReview(held);

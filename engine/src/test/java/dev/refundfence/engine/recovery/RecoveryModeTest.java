@@ -1,5 +1,7 @@
 package dev.refundfence.engine.recovery;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -117,7 +119,7 @@ class RecoveryModeTest {
     void cancels_are_rejected() {
         long job = store.accepted();
         ValidRefundRequest atDesk = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(atDesk, "ann");
+        store.acceptances.accept(atDesk, new Requester.Operator("ann"));
         recovery.start(ANN);
 
         assertRejectedByMode(() -> store.cancels.cancel(store.rows.key(job)));

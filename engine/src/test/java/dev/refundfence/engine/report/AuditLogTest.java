@@ -1,5 +1,7 @@
 package dev.refundfence.engine.report;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
 import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
@@ -86,9 +88,9 @@ class AuditLogTest {
         Approver approvals = new Approver(store.transactions);
         ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
         ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
-        store.acceptances.accept(owed, "ann");
+        store.acceptances.accept(owed, new Requester.Operator("ann"));
         approvals.approve(approvals.look(owed.key()), "bob");
-        store.acceptances.accept(mistaken, "ann");
+        store.acceptances.accept(mistaken, new Requester.Operator("ann"));
         approvals.reject(approvals.look(mistaken.key()), "not owed", "bob");
     }
 

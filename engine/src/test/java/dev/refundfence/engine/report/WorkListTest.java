@@ -1,5 +1,7 @@
 package dev.refundfence.engine.report;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
 import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
 import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
@@ -146,7 +148,7 @@ class WorkListTest {
 
     @Test
     void request_that_waits_for_its_approval_was_begun_by_who_asked() {
-        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
+        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), new Requester.Operator("ann"));
         List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
@@ -156,12 +158,12 @@ class WorkListTest {
     @Test
     void an_unpaid_refund_is_listed_only_if_an_operator_asked_for_it_and_has_not_seen_its_end() {
         desk.failed();
-        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), "ann");
+        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(cancelledByCaller, "ann");
+        store.acceptances.accept(cancelledByCaller, new Requester.Operator("ann"));
         store.cancels.cancel(cancelledByCaller.key());
         var rejected = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(rejected, "ann");
+        store.acceptances.accept(rejected, new Requester.Operator("ann"));
         store.transactions.write(sql -> {
             new UnclaimedRefund(LockedRefund.lock(sql, rejected.key()), "bob", "a mistake").reject();
             return true;

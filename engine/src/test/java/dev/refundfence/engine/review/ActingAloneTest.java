@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
 import static dev.refundfence.engine.types.Resolution.CLOSE_DISPUTE;
@@ -92,7 +94,7 @@ class ActingAloneTest {
     void sole_owner_refunds_and_the_audit_log_says_so() {
         ValidRefundRequest request = seen(payment, 5_000);
 
-        assertThat(brief(intake.accept(request, "ann"))).isEqualTo(ALONE);
+        assertThat(brief(intake.accept(request, new Requester.Operator("ann")))).isEqualTo(ALONE);
 
         long job = store.rows.jobId(request.key());
         store.conclude(store.claimed(job), NextAction.SEND, new ProviderOutcome.Succeeded("pr-1"));
@@ -118,7 +120,7 @@ class ActingAloneTest {
         String other = store.payment();
         refund(other, 3_000);
 
-        assertThat(brief(intake.accept(seen(other, 2_001), "bob"))).isEqualTo(WAITS);
+        assertThat(brief(intake.accept(seen(other, 2_001), new Requester.Operator("bob")))).isEqualTo(WAITS);
         assertThat(refund(other, 2_000)).isEqualTo(ALONE);
     }
 
@@ -145,8 +147,8 @@ class ActingAloneTest {
         Proposal transfer = transfer(store.payment(), 2_000);
         intake.preview(request, "ann");
 
-        intake.accept(request, "ann");
-        assertThat(intake.accept(request, "ann")).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        intake.accept(request, new Requester.Operator("ann"));
+        assertThat(intake.accept(request, new Requester.Operator("ann"))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
         assertThat(List.of(decide(transfer), decide(transfer))).containsOnly(ALONE);
 
         assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
@@ -156,11 +158,11 @@ class ActingAloneTest {
     @Test
     void second_tab_is_refused_and_a_script_that_has_not_seen_the_first_refund_waits() {
         ValidRefundRequest secondTab = seen(payment, 2_000);
-        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), "ann")))
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(ALONE);
 
-        assertThat(brief(intake.accept(secondTab, "ann"))).isEqualTo("balance_changed");
-        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), "ann")))
+        assertThat(brief(intake.accept(secondTab, new Requester.Operator("ann")))).isEqualTo("balance_changed");
+        assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(WAITS);
         assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
     }
@@ -229,8 +231,8 @@ class ActingAloneTest {
         ValidRefundRequest there = seen(store.payment(), 4_000);
         RefundIntake otherInstance = intake(new Transactions(store.pool), NO_DAILY_LIMITS);
 
-        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, "ann"))) {
-            var racing = CompletableFuture.supplyAsync(() -> otherInstance.accept(there, "bob"));
+        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {
+            var racing = CompletableFuture.supplyAsync(() -> otherInstance.accept(there, new Requester.Operator("bob")));
             Blocked.untilWaiting(store, racing);
             first.goOn();
 
@@ -241,7 +243,7 @@ class ActingAloneTest {
     @Test
     void cancelling_an_unsent_refund_frees_the_payments_limit_but_not_the_days() {
         ValidRefundRequest mistyped = seen(payment, 4_500);
-        intake.accept(mistyped, "ann");
+        intake.accept(mistyped, new Requester.Operator("ann"));
         store.cancels.cancelAsOperator(mistyped.key(), "ann");
 
         assertThat(refund(payment, 5_000)).isEqualTo(ALONE);
@@ -259,7 +261,7 @@ class ActingAloneTest {
     @Test
     void the_review_of_a_refund_that_was_made_alone_does_not_count_again_for_its_payment() {
         ValidRefundRequest request = seen(payment, 4_000);
-        intake.accept(request, "ann");
+        intake.accept(request, new Requester.Operator("ann"));
         long job = store.rows.jobId(request.key());
         store.toReview(store.claimed(job));
 
@@ -285,21 +287,17 @@ class ActingAloneTest {
     @Test
     void all_counts_with_the_amount_that_it_comes_to() {
         assertThat(List.of(payment, store.payment(5_000, "EUR")))
-                .map(id -> brief(intake.accept(StoreFixture.request(id, 1).asAll(0), "ann")))
+                .map(id -> brief(intake.accept(StoreFixture.request(id, 1).asAll(0), new Requester.Operator("ann"))))
                 .containsExactly(WAITS, ALONE);
     }
 
     @Test
     void neither_a_batchs_line_nor_a_decision_in_bulk_is_made_alone() {
-        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", false);
-        var at = store.payments
-                .find(StoreFixture.SHOP, payment)
-                .orElseThrow()
-                .payment()
-                .providerRef();
-        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 100), at, null, 0, null, null);
+        var terms = new Requester.Batch(1, "ann", false);
+        
+        var line = StoreFixture.request(payment, 100);
 
-        assertThat(brief(store.transactions.read(sql -> intake.acceptBatchLine(sql, terms, line))))
+        assertThat(brief(store.transactions.read(sql -> intake.acceptBatchLine(sql, line, terms, 0))))
                 .isEqualTo(WAITS);
         assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
                 .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
@@ -308,16 +306,16 @@ class ActingAloneTest {
     @Test
     void the_callers_daily_limit_holds_and_its_refusal_counts_nothing() {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
-        limited.accept(seen(payment, 3_000), "ann");
+        limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
-        assertThat(brief(limited.accept(seen(payment, 2_000), "ann"))).isEqualTo("daily_limit_exceeded");
+        assertThat(brief(limited.accept(seen(payment, 2_000), new Requester.Operator("ann")))).isEqualTo("daily_limit_exceeded");
         assertThat(refund(payment, 2_000)).isEqualTo(ALONE);
     }
 
     @Test
     void a_refund_that_was_announced_as_waiting_waits_and_its_author_cannot_approve_it() {
         ValidRefundRequest request = seen(payment, 100);
-        assertThat(brief(intake.withoutActingAlone().accept(request, "ann"))).isEqualTo(WAITS);
+        assertThat(brief(intake.withoutActingAlone().accept(request, new Requester.Operator("ann")))).isEqualTo(WAITS);
 
         var approvals = new Approver(store.transactions);
         assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("OWN_RESOLUTION");
@@ -341,7 +339,7 @@ class ActingAloneTest {
     @Test
     void pointing_the_payment_elsewhere_afterwards_needs_a_second_person() {
         ValidRefundRequest request = seen(payment, 100);
-        intake.accept(request, "ann");
+        intake.accept(request, new Requester.Operator("ann"));
 
         store.asOwner("UPDATE payments SET provider_payment_id = 'another'");
 
@@ -409,7 +407,7 @@ class ActingAloneTest {
     }
 
     private String refund(String paymentId, long minor) {
-        return brief(intake.accept(seen(paymentId, minor), "ann"));
+        return brief(intake.accept(seen(paymentId, minor), new Requester.Operator("ann")));
     }
 
     private Proposal transfer(String paymentId, long minor) {

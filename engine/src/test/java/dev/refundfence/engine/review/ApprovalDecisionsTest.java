@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +43,7 @@ class ApprovalDecisionsTest {
 
     private RefundKey asked() {
         ValidRefundRequest request = StoreFixture.request(payment, 1_500);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         return request.key();
     }
 

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -111,7 +113,7 @@ class ApprovalsTest {
         String payment = store.payment();
         ValidRefundRequest whole = StoreFixture.request(payment, 10_000);
         ValidRefundRequest ofCaller = StoreFixture.request(payment, 10_000);
-        limited.accept(whole, "ann");
+        limited.accept(whole, new Requester.Operator("ann"));
         assertThat(brief(limited.accept(ofCaller))).isEqualTo("balance_undecided");
 
         approvals.reject(approvals.look(whole.key()), "a mistake", "ann");
@@ -189,8 +191,7 @@ class ApprovalsTest {
         store.evidenceArrived(failed, paid, false);
 
         assertThat(approvals.look(replacement).otherMoney())
-                .extracting(OtherMoney::refundsMinor, OtherMoney::newestRefundId, OtherMoney::hasSameAmount)
-                .containsExactly(1_500L, failed, true);
+                .isEqualTo(new OtherMoney(0, 1_500));
     }
 
     @Test
@@ -205,7 +206,7 @@ class ApprovalsTest {
 
     private RefundKey replacementOf(long failed) {
         ValidRefundRequest request = StoreFixture.request(store.rows.job(failed).getPaymentId(), 1_500);
-        intake.accept(request, "ann");
+        intake.accept(request, new Requester.Operator("ann"));
         return request.key();
     }
 
@@ -356,7 +357,7 @@ class ApprovalsTest {
             List<Integer> rowsBefore = rowCounts();
             predicted.add(brief(limited.preview(request, "ann")));
             assertThat(rowCounts()).isEqualTo(rowsBefore);
-            assertThat(brief(limited.accept(request, "ann"))).isEqualTo(predicted.getLast());
+            assertThat(brief(limited.accept(request, new Requester.Operator("ann")))).isEqualTo(predicted.getLast());
         }
 
         assertThat(predicted)
@@ -388,7 +389,7 @@ class ApprovalsTest {
     private long accepted(Money amount, String operator) {
         String payment = store.payment(10_000, amount.currency());
         ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
-        return ((AcceptAnswer.Accepted) intake.accept(request, operator))
+        return ((AcceptAnswer.Accepted) intake.accept(request, new Requester.Operator(operator)))
                 .refund()
                 .jobId();
     }

@@ -132,7 +132,7 @@ class ChoicesTest {
     private ResolutionAnswer propose(Subject subject, Resolution resolution) {
         ReviewState standing = store.resolutions.reviewState(subject);
         List<PaymentBooks.OutflowEntry> shown = Stream.concat(
-                        standing.outflows().stream(), standing.suspects().stream())
+                        standing.outflows().stream(), standing.external().outflows().stream())
                 .toList();
         Details details = switch (resolution) {
             case CONFIRM_SUCCEEDED ->

@@ -108,7 +108,7 @@ public class PaidAnotherWayTest {
     void it_waits_until_two_operators_have_said_that_a_later_refund_is_for_another_debt() {
         long job = desk.failed();
         long later = store.accepted(desk.paymentOf(job));
-        assertThat(store.standing(job).laterRefunds())
+        assertThat(store.standing(job).external().openRefunds())
                 .containsExactly(store.rows.job(later).getOperationKey());
         assertThat(obstacle(desk.propose(desk.proposal(job, PAID_ANOTHER_WAY)))).isEqualTo(Obstacle.MAY_BE_PAID);
 

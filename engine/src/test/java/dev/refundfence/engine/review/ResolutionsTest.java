@@ -218,7 +218,7 @@ class ResolutionsTest {
         long later = desk.outside(desk.paymentOf(job), 1_500, true);
 
         assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
-        assertThat(store.standing(job).suspects())
+        assertThat(store.standing(job).external().outflows())
                 .extracting(PaymentBooks.OutflowEntry::id)
                 .containsExactly(later);
     }
@@ -228,7 +228,7 @@ class ResolutionsTest {
         long job = stoppedBySuspect();
         String payment = desk.paymentOf(job);
         Details suspect = ProposalDetails.ofOutflow(
-                store.standing(job).suspects().getFirst().id());
+                store.standing(job).external().outflows().getFirst().id());
 
         desk.apply(store.proposal(job, ALREADY_PAID, suspect));
 

@@ -170,7 +170,7 @@ class HiddenChangesTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getFirst().id()));
+                        store.standing(job).external().outflows().getFirst().id()));
         recordTransfer(50);
         acceptCases();
 
@@ -190,7 +190,7 @@ class HiddenChangesTest extends ReadablePayment {
                 first,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(first).suspects().getFirst().id()));
+                        store.standing(first).external().outflows().getFirst().id()));
         recordTransfer(50);
         acceptCases();
         long second = books.accept(2_950);
@@ -208,7 +208,7 @@ class HiddenChangesTest extends ReadablePayment {
         refundInDashboard();
         books.tell(provider.event(provider.make(null, 1), DashboardProvider.Form.FULL));
         books.lookUp();
-        var outside = store.standing(first).suspects();
+        var outside = store.standing(first).external().outflows();
         books.resolve(
                 first,
                 Resolution.ALREADY_PAID,

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
@@ -311,7 +313,7 @@ class LateMoneyTest extends ReadablePayment {
     @ValueSource(booleans = {true, false})
     void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
         ValidRefundRequest shared = StoreFixture.request(provider.name, 1_000_000);
-        store.acceptances.accept(shared, "ann");
+        store.acceptances.accept(shared, new Requester.Operator("ann"));
         if (callerAsksToo) {
             store.acceptances.accept(shared);
             turn(books.askAsOperator(3_000));
@@ -436,7 +438,7 @@ class LateMoneyTest extends ReadablePayment {
 
     private void closeAsAlreadyPaid(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
-        long suspect = store.standing(job).suspects().getLast().id();
+        long suspect = store.standing(job).external().outflows().getLast().id();
         assertThat(books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
     }

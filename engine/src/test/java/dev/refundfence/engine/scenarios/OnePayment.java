@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 
@@ -101,7 +103,7 @@ final class OnePayment {
 
     long askAsOperator(long minor, Runnable beforeApproval) {
         ValidRefundRequest request = StoreFixture.request(name, minor);
-        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
+        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         beforeApproval.run();

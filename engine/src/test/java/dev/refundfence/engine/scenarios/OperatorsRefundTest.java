@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -64,7 +66,7 @@ class OperatorsRefundTest extends ReadablePayment {
     @Test
     void the_shops_request_under_the_key_of_an_operators_is_unpaid_when_that_is_cancelled() {
         ValidRefundRequest shared = StoreFixture.request(provider.name, 3_000);
-        store.acceptances.accept(shared, "ann");
+        store.acceptances.accept(shared, new Requester.Operator("ann"));
         store.acceptances.accept(shared);
         new Cancellations(store.transactions).cancel(shared.key());
         assertThat(turn(books.askAsOperator(5_000))).isEqualTo("succeeded");

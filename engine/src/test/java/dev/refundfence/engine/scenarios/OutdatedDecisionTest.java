@@ -66,7 +66,7 @@ class OutdatedDecisionTest extends ReadablePayment {
         long first = failed();
         refusal = null;
         turn(books.accept(3_000));
-        long outflow = store.standing(first).suspects().getLast().id();
+        long outflow = store.standing(first).external().outflows().getLast().id();
         books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
         provider.refunds.getLast().status = Status.FAILED;
         books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -194,7 +196,7 @@ class PaidByHandTest extends ReadablePayment {
                 first,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(first).suspects().getFirst().id()));
+                        store.standing(first).external().outflows().getFirst().id()));
 
         assertThat(books.cases()).contains("not_paid_after_all");
     }
@@ -305,7 +307,7 @@ class PaidByHandTest extends ReadablePayment {
     @Test
     void an_operators_request_that_nobody_approved_is_checked_against_the_shops_paid_refund() {
         turn(books.accept(3_000));
-        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), "ann");
+        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
         long job = asked.refund().jobId();
         putInReview(job);
 
@@ -314,7 +316,7 @@ class PaidByHandTest extends ReadablePayment {
 
     @Test
     void an_operators_request_that_is_being_paid_by_hand_stops_the_shops_of_any_amount() {
-        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), "ann");
+        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
         var byHand = provider.make(asked.providerKey(), 3_000);
         byHand.status = Status.PENDING;
         books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
@@ -356,7 +358,7 @@ class PaidByHandTest extends ReadablePayment {
         books.resolve(
                 job,
                 Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
+                ProposalDetails.ofOutflow(store.standing(job).external().outflows().stream()
                         .mapToLong(PaymentBooks.OutflowEntry::id)
                         .max()
                         .orElseThrow()));

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -369,7 +371,7 @@ class PersonalContentTest {
     /** An operator's refund of 9.00 EUR, with the name in the reason of its rejection. */
     private ValidRefundRequest rejected() {
         ValidRefundRequest request = request(store.payment(), 900);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         var approver = new Approver(store.transactions);
         assertThat(approver.reject(approver.look(request.key()), NAME, "bob")).isEqualTo("rejected");
         return request;

@@ -103,7 +103,7 @@ class SameDebtTest extends ReadablePayment {
         long job = failed();
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
-        long suspect = store.standing(job).suspects().getFirst().id();
+        long suspect = store.standing(job).external().outflows().getFirst().id();
 
         assertThat(books.resolutions.propose(
                         store.proposal(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)),
@@ -162,7 +162,7 @@ class SameDebtTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getFirst().id()));
+                        store.standing(job).external().outflows().getFirst().id()));
 
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
@@ -175,7 +175,7 @@ class SameDebtTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getFirst().id()));
+                        store.standing(job).external().outflows().getFirst().id()));
         var late = provider.make(store.rows.job(job).getProviderKey(), 3_000);
         books.tell(provider.event(late, DashboardProvider.Form.FULL));
         books.lookUp();
@@ -203,7 +203,7 @@ class SameDebtTest extends ReadablePayment {
         assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
         refundInDashboard();
 
-        long byHand = store.standing(job).suspects().stream()
+        long byHand = store.standing(job).external().outflows().stream()
                 .filter(entry -> entry.operationKey() == null)
                 .findAny()
                 .orElseThrow()
@@ -217,7 +217,7 @@ class SameDebtTest extends ReadablePayment {
     void one_payout_that_closes_a_refund_and_its_retry_can_be_accepted() {
         List<Long> jobs = List.of(failed(), failed());
         refundInDashboard();
-        long payout = store.standing(jobs.getFirst()).suspects().getFirst().id();
+        long payout = store.standing(jobs.getFirst()).external().outflows().getFirst().id();
         jobs.forEach(job -> books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(payout)));
         assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
 
@@ -311,7 +311,7 @@ class SameDebtTest extends ReadablePayment {
         long second = books.accept(3_000);
         refundInDashboard();
         assertThat(List.of(turn(first), turn(second))).containsOnly("manual_review");
-        long outflow = store.standing(first).suspects().getFirst().id();
+        long outflow = store.standing(first).external().outflows().getFirst().id();
 
         books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
         books.resolve(
@@ -365,7 +365,7 @@ class SameDebtTest extends ReadablePayment {
         refundInDashboard();
         long job = books.accept(3_000);
         turn(job);
-        var suspect = store.standing(job).suspects().getFirst();
+        var suspect = store.standing(job).external().outflows().getFirst();
         books.resolve(
                 job,
                 resolution,

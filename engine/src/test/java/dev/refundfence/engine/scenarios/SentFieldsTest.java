@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
 import static dev.refundfence.engine.types.Resolution.SEND_WITHOUT_REVERSAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -266,7 +268,7 @@ class SentFieldsTest {
 
     @Test
     void the_callers_request_with_metadata_repeats_an_operators_request_under_its_key() {
-        sending.intake.accept(request(Map.of(), REVERSAL), "ann");
+        sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
         assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
         assertThat(sending.intake.accept(request(GUEST, Map.of()))).isInstanceOf(AcceptAnswer.Conflict.class);
@@ -285,7 +287,7 @@ class SentFieldsTest {
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
     void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
-        long job = ((AcceptAnswer.Accepted) sending.intake.accept(request(GUEST, REVERSAL), "ann"))
+        long job = ((AcceptAnswer.Accepted) sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         sending.approve(job);

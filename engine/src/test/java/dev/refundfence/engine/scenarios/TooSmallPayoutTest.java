@@ -26,7 +26,7 @@ class TooSmallPayoutTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getLast().id()));
+                        store.standing(job).external().outflows().getLast().id()));
         assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
@@ -60,7 +60,7 @@ class TooSmallPayoutTest extends ReadablePayment {
         sendAsAlsoOwed(books.accept(1_000));
         acceptCases();
 
-        long rest = store.standing(other).suspects().getLast().id();
+        long rest = store.standing(other).external().outflows().getLast().id();
         assertThat(books.resolve(other, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(rest)))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
 

@@ -317,7 +317,7 @@ class TwoPayoutsTest extends ReadablePayment {
     }
 
     private Details suspect(long job, Predicate<PaymentBooks.OutflowEntry> which) {
-        return ProposalDetails.ofOutflow(store.standing(job).suspects().stream()
+        return ProposalDetails.ofOutflow(store.standing(job).external().outflows().stream()
                 .filter(which)
                 .mapToLong(PaymentBooks.OutflowEntry::id)
                 .findAny()

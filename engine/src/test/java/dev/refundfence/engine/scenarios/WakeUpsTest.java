@@ -243,7 +243,7 @@ class WakeUpsTest extends ReadablePayment {
                 job,
                 Resolution.ALREADY_PAID,
                 ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getFirst().id()));
+                        store.standing(job).external().outflows().getFirst().id()));
 
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
     }

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.books.rules;
 
+import dev.refundfence.engine.types.Requester;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -39,11 +41,9 @@ class PaymentBooksTest {
                 null);
 
         var books = new PaymentBooks(
-                new Money(10_000, "EUR"),
-                null,
+                new Money(10_000, "EUR"), 50,
                 List.of(),
                 Collections.nCopies(10_000, line),
-                List.of(),
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
 
@@ -56,87 +56,17 @@ class PaymentBooksTest {
 
         assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
         assertThat(isPlainAfterHint(
-                        amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount, Instant.EPOCH)))
+                        amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount)))
                 .isFalse();
     }
 
-    /** Support refunded two days before the request for 30.00, and we heard of that only after our send. */
-    @ParameterizedTest
-    @CsvSource({"3000, true", "500, false"})
-    void an_old_payout_that_we_learn_of_late_is_a_case_if_it_would_have_stopped_the_send(long minor, boolean isCase) {
-        Instant asked = Instant.parse("2026-03-04T12:00:00Z");
-        Instant later = asked.plusSeconds(60);
-        Money thirty = new Money(3_000, "EUR");
-        var paid = new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
-        var booking = new PaymentBooks.Booking("ours", thirty, asked);
-        var refund = new PaymentBooks.Refund(
-                7,
-                "return",
-                3_000,
-                asked,
-                null,
-                RefundState.SUCCEEDED,
-                false,
-                true,
-                false,
-                null,
-                false,
-                false,
-                false,
-                booking,
-                null,
-                false,
-                false);
-        var ours = new Outflow(
-                1, OutflowKind.REFUND, "ours", 7L, false, thirty, paid, ReportSource.SEND, false, null, asked, asked);
-        var theirs = new Outflow(
-                2,
-                OutflowKind.REFUND,
-                "theirs",
-                null,
-                false,
-                new Money(minor, "EUR"),
-                paid,
-                ReportSource.EVENT,
-                false,
-                asked.minus(Duration.ofDays(2)),
-                later,
-                later);
-
-        var books = new PaymentBooks(
-                new Money(10_000, "EUR"),
-                null,
-                List.of(refund),
-                List.of(ours, theirs),
-                List.of(),
-                PaymentBooks.SummedRefunds.NONE,
-                PaymentBooks.ReadState.NOT_NEEDED);
-
-        assertThat(books.cases())
-                .extracting(PaymentBooks.Case::reason)
-                .isEqualTo(isCase ? List.of(CaseReason.PAID_TWICE) : List.of());
-    }
 
     private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
                 7,
                 "ours",
-                amount.minor(),
-                now,
-                null,
-                state,
-                false,
-                true,
-                false,
-                null,
-                false,
-                false,
-                false,
-                booking,
-                null,
-                false,
-                false);
+                amount.minor(), Requester.SHOP, 0, state, true, false, null, false, false, booking);
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,
@@ -152,11 +82,9 @@ class PaymentBooksTest {
                 now,
                 null);
         return new PaymentBooks(
-                        new Money(10_000, "EUR"),
-                        null,
+                        new Money(10_000, "EUR"), 50,
                         List.of(refund),
                         List.of(outflow),
-                        List.of(),
                         PaymentBooks.SummedRefunds.NONE,
                         PaymentBooks.ReadState.NOT_NEEDED)
                 .isPlain();

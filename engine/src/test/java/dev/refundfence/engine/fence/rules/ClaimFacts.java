@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence.rules;
 
+import dev.refundfence.engine.types.Requester;
+
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
@@ -22,24 +24,10 @@ public final class ClaimFacts {
     }
 
     /** An open refund of a caller. */
-    public static PaymentBooks.Refund unsent(long id, long amountMinor, Instant acceptedAt) {
+    public static PaymentBooks.Refund unsent(long id, long amountMinor) {
         return new PaymentBooks.Refund(
                 id,
                 "this",
-                amountMinor,
-                acceptedAt,
-                null,
-                RefundState.RUNNING,
-                false,
-                false,
-                false,
-                null,
-                false,
-                false,
-                false,
-                null,
-                null,
-                false,
-                false);
+                amountMinor, Requester.SHOP, 0, RefundState.RUNNING, false, false, null, false, false, null);
     }
 }

@@ -60,7 +60,7 @@ class RefundTransitionsTest {
                         TransitionCause.RETURNED,
                         TransitionCause.CONFIRM_SUCCEEDED,
                         TransitionCause.CONFIRM_NOTHING_MOVED,
-                        TransitionCause.PAID_ANOTHER_WAY,
+                        TransitionCause.MANUAL_PAYOUT,
                         TransitionCause.ALREADY_PAID);
     }
 
@@ -76,7 +76,7 @@ class RefundTransitionsTest {
         String ofState = told ? "refund." + row.to().word() : null;
         String expected = switch (row.cause()) {
             case ACCEPTED -> "refund.accepted";
-            case PAID_ANOTHER_WAY, ALREADY_PAID -> "refund.paid_another_way";
+            case MANUAL_PAYOUT, ALREADY_PAID, DISPUTE_LOST -> "refund.paid_another_way";
             case DECLARED -> null;
             default -> ofState;
         };

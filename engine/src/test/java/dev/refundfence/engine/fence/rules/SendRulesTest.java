@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence.rules;
 
+import dev.refundfence.engine.types.Requester;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -73,7 +75,6 @@ class SendRulesTest {
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
         assertThat(SendRules.findHold(
                         books(facts),
-                        REFUND,
                         send.refund().history(),
                         facts.contains("unapproved"),
                         facts.contains("disputed")))
@@ -144,9 +145,7 @@ class SendRulesTest {
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
-                new SendFacts.Refund(REFUND, history, facts.contains("unapproved"), false, false, overruled),
-                new SendFacts.Payment(
-                        books(facts), facts.contains("disputed"), SendFacts.RefundWithoutPayment.NONE, read));
+                new SendFacts.Refund(history, facts.contains("unapproved"), false, false), new PayoutFacts(books(facts), books(facts).refund(REFUND), facts.contains("disputed"), false, read, overruled));
     }
 
     private static Money captured(List<String> facts) {
@@ -164,17 +163,7 @@ class SendRulesTest {
         boolean unpaid = facts.contains("another ended unpaid");
         RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
         return new PaymentBooks(
-                captured(facts),
-                null,
-                List.of(
-                        ClaimFacts.unsent(REFUND, 30, ACCEPTED),
-                        new PaymentBooks.Refund(
-                                OTHER, "other", 30, BEFORE, null, other, false, true, false, null, false, unpaid, false,
-                                null, null, false, false)),
-                outflows,
-                facts.contains("both owed")
-                        ? List.of(new PaymentBooks.SameDebtAnswer(REFUND, 1L, null, false, ACCEPTED))
-                        : List.of(),
+                captured(facts), 50, List.of(ClaimFacts.unsent(REFUND, 30), new PaymentBooks.Refund(OTHER, "other", 30, Requester.SHOP, 0, other, true, false, null, false, unpaid, null)), outflows,
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
     }
