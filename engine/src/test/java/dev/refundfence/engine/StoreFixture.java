@@ -1,5 +1,7 @@
 package dev.refundfence.engine;
 
+import dev.refundfence.provider.PaymentQuery;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -139,7 +141,7 @@ public final class StoreFixture implements AutoCloseable {
         writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
         resolutions = new Resolutions(
-                transactions, StoreFixture::contract, query -> PaymentRead.NOT_READ, STAFF, new DailyLimits(Map.of()));
+                transactions, StoreFixture::contract, StoreFixture::fullyCaptured, STAFF, new DailyLimits(Map.of()));
     }
 
     /** Over empty tables. A test that changes tables, rights or sessions takes {@link #on} instead: schema and pool are used again after {@link #close}. */
@@ -313,7 +315,24 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        return begin(calls, fence, kind);
+    }
+
+    /** Begins the call as a worker does. If a send needs a payment read, the read finds nothing wrong. */
+    public static BeginAnswer begin(FencedCalls calls, Fence fence, NextAction kind) {
+        FencedCalls.PreparedRead prepared = kind == NextAction.SEND ? calls.prepareRead(fence) : null;
+        return calls.begin(
+                fence,
+                kind,
+                prepared == null ? PaymentRead.NOT_READ : fullyCaptured(prepared.query()),
+                prepared == null ? 0 : prepared.readVersion(),
+                send -> "request of " + send.providerKey());
+    }
+
+    /** A payment read that finds nothing wrong. */
+    public static PaymentRead fullyCaptured(PaymentQuery query) {
+        var captured = new Money(Money.MAX_MINOR, query.amount().currency());
+        return new PaymentRead.Described(captured, null, false, PaymentRead.RefundCoverage.EXPLAINED);
     }
 
     /** Stores the provider's reply to this claim's call. */
