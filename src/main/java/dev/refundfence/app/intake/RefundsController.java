@@ -286,6 +286,7 @@ class RefundsController {
                         busy.retryAfter());
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");
+            case CancelAnswer.CancelledBeforeRequest tombstone -> throw notFound(operationKey);
             case CancelAnswer.NotFound unknown -> throw notFound(operationKey);
         };
     }

@@ -88,7 +88,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
     private void countCallIfRefused(BeginAnswer answer) {
         switch (answer) {
             case BeginAnswer.Begun begun -> {}
-            case BeginAnswer.ReadFirst read -> {}
+
             case BeginAnswer.AlreadyBegun copy -> increment("refund.calls.refused", "why", "already_begun");
             case BeginAnswer.Superseded stale -> {
                 increment("refund.calls.refused", "why", "superseded");

@@ -181,7 +181,7 @@ public final class Invariants {
                         && there.currency().equals(here.currency())
                         && there.debit().equals(here.debit());
             case RETURNED -> there != null && there.standing() == 0;
-            case READY, RUNNING, FAILED, CANCELLED -> there == null || there.standing() == 0;
+            case READY, RUNNING, FAILED, CANCELLED, PAID_ANOTHER_WAY -> there == null || there.standing() == 0;
             // An operator decides, so either is possible.
             case MANUAL_REVIEW -> true;
         };

@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
@@ -43,7 +42,6 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -189,7 +187,6 @@ class BatchRunTest {
                 .containsExactly(null, RefundState.READY);
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
     }
-
 
     private long approvedAndPastItsTrial(List<BatchLine.Request> lines) {
         long id = shop.approved(lines);

@@ -98,7 +98,8 @@ class ArchetypePropertyTest {
             long movements = provider.movements();
             assertThat(movements).as("movements").isLessThanOrEqualTo(1);
             switch (decision) {
-case Decision.PaidByChargeback paid -> throw new AssertionError("no generated history has a lost dispute");
+                case Decision.PaidByChargeback paid ->
+                    throw new AssertionError("no generated history has a lost dispute");
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
                 case Decision.Fail refusal ->
                     assertThat(provider.isStillMoved()).isFalse();

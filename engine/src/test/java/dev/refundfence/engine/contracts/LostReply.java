@@ -50,7 +50,7 @@ final class LostReply {
             history.called(action, now, outcome.word());
             Decision decision = RefundPolicy.decide(history.facts(), outcome, contract, now);
             switch (decision) {
-case Decision.PaidByChargeback paid -> throw new AssertionError("this history has no lost dispute");
+                case Decision.PaidByChargeback paid -> throw new AssertionError("this history has no lost dispute");
                 case ManualReview review -> {
                     return review;
                 }

@@ -207,12 +207,10 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), before + " SECOND");
 
-        
-            store.rows.goesBy(fence.jobId(), during + " SECOND");
-            Money plenty =
-                    new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
-            var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-            BeginAnswer answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
+        store.rows.goesBy(fence.jobId(), during + " SECOND");
+        Money plenty = new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
+        var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
 
         assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
     }

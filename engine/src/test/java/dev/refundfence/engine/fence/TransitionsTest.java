@@ -96,7 +96,7 @@ class TransitionsTest {
             case RESCHEDULED -> rescheduled(store.sending());
             case FAILED -> failed(store.refused());
             case DISPUTE_LOST -> throw new UnsupportedOperationException("TODO");
-case REVIEW -> reviewed(store.sending());
+            case REVIEW -> reviewed(store.sending());
             case CANCELLED -> cancelled(row.from() == RefundState.READY ? store.accepted() : in(row.from()));
             case DATA_LOSS -> afterDataLoss(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
@@ -150,7 +150,7 @@ case REVIEW -> reviewed(store.sending());
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
             case CANCELLED -> cancelled(store.accepted());
             case PAID_ANOTHER_WAY -> withoutItsMoney(RefundState.FAILED);
-case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+            case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
         };
         store.rows.sendsWereBegun(job, "2 HOUR");
         return job;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.refund.AcceptAnswer;
@@ -23,7 +22,6 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -193,7 +191,7 @@ class RefundIntakeTest {
     void a_line_of_a_file_is_held_during_a_dispute() {
         String payment = store.payment();
         store.rows.dispute(payment);
-        
+
         var terms = new Requester.Batch(1, "ann", true);
         var line = StoreFixture.request(payment, 3_000);
 

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.recovery;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
@@ -21,6 +19,7 @@ import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.recovery;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.recovery.RecoveryFixture.ANN;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +17,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.recovery.DataLossDetector.WorkflowResult;
 import dev.refundfence.engine.recovery.Recovery.RejectedException;
 import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.report;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
 import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
@@ -28,6 +26,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.report;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
 import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
 import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
@@ -18,6 +16,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
 import static dev.refundfence.engine.types.Resolution.CLOSE_DISPUTE;
@@ -30,6 +28,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -38,7 +37,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.Waits;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +118,8 @@ class ActingAloneTest {
         String other = store.payment();
         refund(other, 3_000);
 
-        assertThat(brief(intake.accept(seen(other, 2_001), new Requester.Operator("bob")))).isEqualTo(WAITS);
+        assertThat(brief(intake.accept(seen(other, 2_001), new Requester.Operator("bob"))))
+                .isEqualTo(WAITS);
         assertThat(refund(other, 2_000)).isEqualTo(ALONE);
     }
 
@@ -148,7 +147,8 @@ class ActingAloneTest {
         intake.preview(request, "ann");
 
         intake.accept(request, new Requester.Operator("ann"));
-        assertThat(intake.accept(request, new Requester.Operator("ann"))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertThat(intake.accept(request, new Requester.Operator("ann")))
+                .isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
         assertThat(List.of(decide(transfer), decide(transfer))).containsOnly(ALONE);
 
         assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
@@ -161,7 +161,8 @@ class ActingAloneTest {
         assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(ALONE);
 
-        assertThat(brief(intake.accept(secondTab, new Requester.Operator("ann")))).isEqualTo("balance_changed");
+        assertThat(brief(intake.accept(secondTab, new Requester.Operator("ann"))))
+                .isEqualTo("balance_changed");
         assertThat(brief(intake.accept(StoreFixture.request(payment, 2_000), new Requester.Operator("ann"))))
                 .isEqualTo(WAITS);
         assertThat(refund(payment, 3_000)).isEqualTo(ALONE);
@@ -231,8 +232,10 @@ class ActingAloneTest {
         ValidRefundRequest there = seen(store.payment(), 4_000);
         RefundIntake otherInstance = intake(new Transactions(store.pool), NO_DAILY_LIMITS);
 
-        try (var first = Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {
-            var racing = CompletableFuture.supplyAsync(() -> otherInstance.accept(there, new Requester.Operator("bob")));
+        try (var first =
+                Paused.at(PausePoint.BEFORE_COMMIT, () -> intake.accept(here, new Requester.Operator("ann")))) {
+            var racing =
+                    CompletableFuture.supplyAsync(() -> otherInstance.accept(there, new Requester.Operator("bob")));
             Blocked.untilWaiting(store, racing);
             first.goOn();
 
@@ -294,7 +297,7 @@ class ActingAloneTest {
     @Test
     void neither_a_batchs_line_nor_a_decision_in_bulk_is_made_alone() {
         var terms = new Requester.Batch(1, "ann", false);
-        
+
         var line = StoreFixture.request(payment, 100);
 
         assertThat(brief(store.transactions.read(sql -> intake.acceptBatchLine(sql, line, terms, 0))))
@@ -308,14 +311,16 @@ class ActingAloneTest {
         RefundIntake limited = intake(store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 4_000L))));
         limited.accept(seen(payment, 3_000), new Requester.Operator("ann"));
 
-        assertThat(brief(limited.accept(seen(payment, 2_000), new Requester.Operator("ann")))).isEqualTo("daily_limit_exceeded");
+        assertThat(brief(limited.accept(seen(payment, 2_000), new Requester.Operator("ann"))))
+                .isEqualTo("daily_limit_exceeded");
         assertThat(refund(payment, 2_000)).isEqualTo(ALONE);
     }
 
     @Test
     void a_refund_that_was_announced_as_waiting_waits_and_its_author_cannot_approve_it() {
         ValidRefundRequest request = seen(payment, 100);
-        assertThat(brief(intake.withoutActingAlone().accept(request, new Requester.Operator("ann")))).isEqualTo(WAITS);
+        assertThat(brief(intake.withoutActingAlone().accept(request, new Requester.Operator("ann"))))
+                .isEqualTo(WAITS);
 
         var approvals = new Approver(store.transactions);
         assertThat(approvals.approve(approvals.look(request.key()), "ann")).isEqualTo("OWN_RESOLUTION");

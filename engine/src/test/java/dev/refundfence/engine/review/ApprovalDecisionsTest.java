@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.types.Resolution.RECORD_TRANSFER;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +11,7 @@ import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.Map;
 import java.util.Set;

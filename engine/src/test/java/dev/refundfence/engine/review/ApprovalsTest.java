@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -29,6 +27,7 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
@@ -190,8 +189,7 @@ class ApprovalsTest {
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
 
-        assertThat(approvals.look(replacement).otherMoney())
-                .isEqualTo(new OtherMoney(0, 1_500));
+        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(new OtherMoney(0, 1_500));
     }
 
     @Test
@@ -357,7 +355,8 @@ class ApprovalsTest {
             List<Integer> rowsBefore = rowCounts();
             predicted.add(brief(limited.preview(request, "ann")));
             assertThat(rowCounts()).isEqualTo(rowsBefore);
-            assertThat(brief(limited.accept(request, new Requester.Operator("ann")))).isEqualTo(predicted.getLast());
+            assertThat(brief(limited.accept(request, new Requester.Operator("ann"))))
+                    .isEqualTo(predicted.getLast());
         }
 
         assertThat(predicted)

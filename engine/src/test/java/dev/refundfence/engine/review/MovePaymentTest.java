@@ -112,7 +112,6 @@ class MovePaymentTest {
         desk.apply(move());
 
         PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
-        
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.types.Requester;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
@@ -14,6 +12,7 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ReportedRefund;

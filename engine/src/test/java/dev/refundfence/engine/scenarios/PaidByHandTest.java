@@ -1,7 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.types.Requester;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -10,6 +8,7 @@ import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
@@ -307,7 +306,8 @@ class PaidByHandTest extends ReadablePayment {
     @Test
     void an_operators_request_that_nobody_approved_is_checked_against_the_shops_paid_refund() {
         turn(books.accept(3_000));
-        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
+        var asked = (AcceptAnswer.Accepted)
+                store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
         long job = asked.refund().jobId();
         putInReview(job);
 
@@ -316,7 +316,8 @@ class PaidByHandTest extends ReadablePayment {
 
     @Test
     void an_operators_request_that_is_being_paid_by_hand_stops_the_shops_of_any_amount() {
-        var asked = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
+        var asked = (AcceptAnswer.Accepted)
+                store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
         var byHand = provider.make(asked.providerKey(), 3_000);
         byHand.status = Status.PENDING;
         books.tell(provider.event(byHand, DashboardProvider.Form.FULL));

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -32,6 +30,7 @@ import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.DefaultSchema;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;

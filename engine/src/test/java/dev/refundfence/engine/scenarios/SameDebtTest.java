@@ -217,7 +217,8 @@ class SameDebtTest extends ReadablePayment {
     void one_payout_that_closes_a_refund_and_its_retry_can_be_accepted() {
         List<Long> jobs = List.of(failed(), failed());
         refundInDashboard();
-        long payout = store.standing(jobs.getFirst()).external().outflows().getFirst().id();
+        long payout =
+                store.standing(jobs.getFirst()).external().outflows().getFirst().id();
         jobs.forEach(job -> books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(payout)));
         assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
 

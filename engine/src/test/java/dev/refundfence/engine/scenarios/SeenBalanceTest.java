@@ -52,7 +52,7 @@ class SeenBalanceTest extends PaymentWithAPast {
         askHavingSeen("second", 3_000, 10_000);
         PaymentBooks stored =
                 store.transactions.read(sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, SHOP.value(), id)));
-        
+
         webhook(provider.make(null, 500));
         books.lookUpDue();
 

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
 import static dev.refundfence.engine.types.Resolution.SEND_WITHOUT_REVERSAL;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,7 @@ import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
@@ -287,7 +286,8 @@ class SentFieldsTest {
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
     void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
-        long job = ((AcceptAnswer.Accepted) sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
+        long job = ((AcceptAnswer.Accepted)
+                        sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         sending.approve(job);

@@ -14,7 +14,6 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.ParsedRefund;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -57,7 +56,7 @@ public final class Labels {
 
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
-        if (TransitionCause.PAID_ANOTHER_WAY.word().equals(refund.failureCode())) {
+        if (refund.state().equals("paid_another_way")) {
             return "transferred";
         }
         if (refund.state().equals("ready") && refund.nextRunAt() == null) {

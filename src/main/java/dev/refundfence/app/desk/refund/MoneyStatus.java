@@ -77,6 +77,14 @@ public enum MoneyStatus implements LowerCaseEnum {
         return switch (view.state()) {
             case READY, RUNNING, MANUAL_REVIEW -> ofNotClosed(view);
             case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
+            case PAID_ANOTHER_WAY ->
+                ofPaid(
+                        view,
+                        TransitionCause.MANUAL_PAYOUT
+                                        .word()
+                                        .equals(view.refund().failureCode())
+                                ? TRANSFERRED
+                                : ALREADY_PAID);
             case FAILED -> ofClosedWithoutSuccess(view, FAILED);
             case RETURNED -> ofClosedWithoutSuccess(view, RETURNED);
             case CANCELLED -> ofClosedWithoutSuccess(view, CANCELLED);
@@ -94,9 +102,7 @@ public enum MoneyStatus implements LowerCaseEnum {
     }
 
     private static MoneyStatus ofClosedWithoutSuccess(RefundViewModel view, MoneyStatus recorded) {
-        if (TransitionCause.PAID_ANOTHER_WAY.word().equals(view.refund().failureCode())) {
-            return ofPaid(view, view.hadTransition(TransitionCause.ALREADY_PAID) ? ALREADY_PAID : TRANSFERRED);
-        }
+
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
@@ -158,7 +164,7 @@ public enum MoneyStatus implements LowerCaseEnum {
             case null -> SCHEDULED;
             // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the wait for
             // a payment read is routine.
-            case PAUSED, PAYMENT_UNREAD -> SCHEDULED;
+            case PAUSED -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;
             case NOT_CAPTURED -> AWAITING_CAPTURE;

@@ -51,14 +51,12 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case OUTCOME_UNKNOWN, DATA_LOSS -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
-            case DECLINED_AFTER_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP ->
-                List.of(CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
+
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
-            case PROVIDER_UNREACHABLE, INTERNAL_ERROR -> List.of(SEND_AGAIN);
+
             case PAYMENT_DISPUTED,
                     NOT_CAPTURED,
-                    CAPTURED_LESS,
-                    PAYMENT_UNSUPPORTED,
+                    CHECK_PAYMENT,
                     INSUFFICIENT_BALANCE,
                     SELLER_BALANCE_LOW,
                     SELLER_DISCONNECTED,
@@ -68,8 +66,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
             case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
             case POSSIBLE_DUPLICATE -> List.of(ALREADY_PAID, BOTH_OWED);
-            case TRANSFER_UNAPPROVED -> List.of(PAID_ANOTHER_WAY);
-            case REQUEST_ALTERED -> List.of();
+            case DECISION_UNAPPROVED -> List.of(PAID_ANOTHER_WAY, ALREADY_PAID, SEND_AGAIN);
         };
     }
 

@@ -156,7 +156,7 @@ public record RefundViewModel(
         if (standing.disputed()) {
             return "paid_otherwise.disputed";
         }
-        long elsewhere = standing.suspects().stream()
+        long elsewhere = standing.external().outflows().stream()
                 .filter(suspect -> suspect.operationKey() == null)
                 .filter(suspect -> {
                     Money amount = suspect.outflow().amount();
@@ -176,10 +176,14 @@ public record RefundViewModel(
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
             return "paid_otherwise.refusal";
         }
-        if (standing.suspects().stream().anyMatch(suspect -> !suspect.outflow().lowersBalance())) {
+        if (standing.external().outflows().stream()
+                .anyMatch(suspect -> !suspect.outflow().lowersBalance())) {
             return "paid_otherwise.dismissed";
         }
-        return standing.suspects().isEmpty() && standing.laterRefunds().isEmpty() ? null : "paid_otherwise.possibly";
+        return standing.external().outflows().isEmpty()
+                        && standing.external().openRefunds().isEmpty()
+                ? null
+                : "paid_otherwise.possibly";
     }
 
     /** Whether the cause's own explanation says what {@link #paidOtherwiseWarning} would. */
@@ -208,8 +212,8 @@ public record RefundViewModel(
     /** Whether the review asks what other money was for, although none is confirmed, so that neither answer is possible yet. */
     boolean awaitsConfirmationOfOtherMoney() {
         return isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE)
-                && standing.laterRefunds().isEmpty()
-                && standing.suspects().stream()
+                && standing.external().openRefunds().isEmpty()
+                && standing.external().outflows().stream()
                         .map(OutflowEntry::outflow)
                         .allMatch(other -> other.lowersBalance() && !other.isConfirmed());
     }
@@ -231,7 +235,7 @@ public record RefundViewModel(
      * ones cannot push them off the page.
      */
     public List<OutflowEntry> suspects() {
-        return standing.suspects().stream()
+        return standing.external().outflows().stream()
                 .sorted(Comparator.comparingLong(OutflowEntry::countedMinor).reversed())
                 .limit(MAX_LISTED)
                 .toList();
@@ -244,7 +248,7 @@ public record RefundViewModel(
     }
 
     public List<String> laterRefunds() {
-        return standing.laterRefunds().stream().limit(MAX_LISTED).toList();
+        return standing.external().openRefunds().stream().limit(MAX_LISTED).toList();
     }
 
     /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
@@ -447,8 +451,7 @@ public record RefundViewModel(
 
     /** Whether the refund has failed or its money came back to us, and the customer was not paid in another way. */
     public boolean isUnpaid() {
-        return (state() == RefundState.FAILED || state() == RefundState.RETURNED)
-                && !TransitionCause.PAID_ANOTHER_WAY.word().equals(refund().failureCode());
+        return state() == RefundState.FAILED || state() == RefundState.RETURNED;
     }
 
     boolean hadTransition(TransitionCause cause) {

@@ -86,7 +86,7 @@ public final class Timeline {
             timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_SHOWN_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
-        reviewState.suspects().forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
+        reviewState.external().outflows().forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);

@@ -142,7 +142,9 @@ public final class BulkForms {
 
         /** This row, naming the only other money of its payment. That takes the place of the general warning about such money. */
         Row askingAbout(@Nullable ReviewState state, CurrentUser user) {
-            OutflowEntry other = state == null ? null : state.soleSuspect();
+            OutflowEntry other = state == null || state.external().outflows().isEmpty()
+                    ? null
+                    : state.external().outflows().getFirst();
             return other == null
                     ? this
                     : new Row(value, name, link, detail, amount, since, "", Labels.outflow(other.outflow(), user));

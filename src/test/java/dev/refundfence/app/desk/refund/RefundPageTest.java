@@ -160,13 +160,12 @@ class RefundPageTest {
         return switch (reason) {
             case PENDING_TOO_LONG -> refund.answered("pending", 1500);
             case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
-            case OUTCOME_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP -> refund.sent("unknown");
-            case DECLINED_AFTER_UNKNOWN -> refund.sent("unknown").sent("declined");
+            case OUTCOME_UNKNOWN -> refund.sent("unknown");
             case INSUFFICIENT_BALANCE, FIX_AND_RESEND, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
             case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
-            case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
+            case DECISION_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
             default -> refund;
         };
     }

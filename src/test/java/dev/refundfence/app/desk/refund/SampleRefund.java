@@ -181,8 +181,11 @@ final class SampleRefund {
                 "v",
                 List.of(),
                 outflows,
-                suspects,
-                List.of(),
+                new ReviewState.ExternalMoney(
+                        suspects,
+                        List.of(),
+                        suspects.stream().mapToLong(OutflowEntry::countedMinor).sum(),
+                        0),
                 OtherMoney.NONE,
                 isDisputed,
                 List.of(),

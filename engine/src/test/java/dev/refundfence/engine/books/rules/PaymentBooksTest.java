@@ -1,23 +1,17 @@
 package dev.refundfence.engine.books.rules;
 
-import dev.refundfence.engine.types.Requester;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class PaymentBooksTest {
 
@@ -41,7 +35,8 @@ class PaymentBooksTest {
                 null);
 
         var books = new PaymentBooks(
-                new Money(10_000, "EUR"), 50,
+                new Money(10_000, "EUR"),
+                50,
                 List.of(),
                 Collections.nCopies(10_000, line),
                 PaymentBooks.SummedRefunds.NONE,
@@ -55,18 +50,14 @@ class PaymentBooksTest {
         Money amount = new Money(3_000, "EUR");
 
         assertThat(isPlainAfterHint(amount, RefundState.RUNNING, null)).isTrue();
-        assertThat(isPlainAfterHint(
-                        amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount)))
+        assertThat(isPlainAfterHint(amount, RefundState.SUCCEEDED, new PaymentBooks.Booking("re-1", amount)))
                 .isFalse();
     }
-
 
     private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
-                7,
-                "ours",
-                amount.minor(), Requester.SHOP, 0, state, true, false, null, false, false, booking);
+                7, "ours", amount.minor(), Requester.SHOP, 0, state, true, false, null, false, false, booking);
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,
@@ -82,7 +73,8 @@ class PaymentBooksTest {
                 now,
                 null);
         return new PaymentBooks(
-                        new Money(10_000, "EUR"), 50,
+                        new Money(10_000, "EUR"),
+                        50,
                         List.of(refund),
                         List.of(outflow),
                         PaymentBooks.SummedRefunds.NONE,

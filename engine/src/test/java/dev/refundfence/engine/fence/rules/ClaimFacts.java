@@ -1,10 +1,8 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.engine.types.Requester;
-
 import dev.refundfence.engine.books.rules.PaymentBooks;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.RefundState;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +26,15 @@ public final class ClaimFacts {
         return new PaymentBooks.Refund(
                 id,
                 "this",
-                amountMinor, Requester.SHOP, 0, RefundState.RUNNING, false, false, null, false, false, null);
+                amountMinor,
+                Requester.SHOP,
+                0,
+                RefundState.RUNNING,
+                false,
+                false,
+                null,
+                false,
+                false,
+                null);
     }
 }

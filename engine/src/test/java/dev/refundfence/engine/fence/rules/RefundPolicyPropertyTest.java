@@ -113,7 +113,7 @@ class RefundPolicyPropertyTest {
 
     private static void a_wait_is_never_negative_and_every_decision_says_what_it_rests_on(Case tried) {
         switch (tried.decision()) {
-case Decision.PaidByChargeback paid -> throw new AssertionError("this history has no lost dispute");
+            case Decision.PaidByChargeback paid -> throw new AssertionError("this history has no lost dispute");
             case Reschedule next -> {
                 assertThat(next.after().isNegative()).isFalse();
                 assertThat(next.why().text()).isNotEmpty();

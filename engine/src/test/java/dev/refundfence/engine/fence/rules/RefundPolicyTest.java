@@ -148,7 +148,7 @@ class RefundPolicyTest {
             case Decision.Complete complete -> "complete " + complete.providerRefundId();
             case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
             case Decision.Fail fail -> "fail " + fail.code();
-case Decision.PaidByChargeback paid -> "paid by chargeback";
+            case Decision.PaidByChargeback paid -> "paid by chargeback";
             case Decision.ManualReview review -> "review " + review.reason().word();
         };
     }

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.engine.types.Requester;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -15,6 +13,7 @@ import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderOutcome;
@@ -145,7 +144,9 @@ class SendRulesTest {
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
-                new SendFacts.Refund(history, facts.contains("unapproved"), false, false), new PayoutFacts(books(facts), books(facts).refund(REFUND), facts.contains("disputed"), false, read, overruled));
+                new SendFacts.Refund(history, facts.contains("unapproved"), false, false),
+                new PayoutFacts(
+                        books(facts), books(facts).refund(REFUND), facts.contains("disputed"), false, read, overruled));
     }
 
     private static Money captured(List<String> facts) {
@@ -163,7 +164,13 @@ class SendRulesTest {
         boolean unpaid = facts.contains("another ended unpaid");
         RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
         return new PaymentBooks(
-                captured(facts), 50, List.of(ClaimFacts.unsent(REFUND, 30), new PaymentBooks.Refund(OTHER, "other", 30, Requester.SHOP, 0, other, true, false, null, false, unpaid, null)), outflows,
+                captured(facts),
+                50,
+                List.of(
+                        ClaimFacts.unsent(REFUND, 30),
+                        new PaymentBooks.Refund(
+                                OTHER, "other", 30, Requester.SHOP, 0, other, true, false, null, false, unpaid, null)),
+                outflows,
                 PaymentBooks.SummedRefunds.NONE,
                 PaymentBooks.ReadState.NOT_NEEDED);
     }
