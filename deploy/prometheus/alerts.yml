@@ -242,8 +242,8 @@ groups:
           runbook: docs/how-to/runbook.md#refundrequestsunsigned
 
       - alert: RefundRequestAltered
-        expr: max(refund_review_open{reason="request_altered"}) > 0
+        expr: sum(increase(refund_calls_refused_total{why="request_invalid"}[1h])) > 0
         labels: {severity: page}
         annotations:
-          summary: "A stored request differs from its refund"
+          summary: "A stored request differs from its refund, or a request cannot be built"
           runbook: docs/how-to/runbook.md#refundrequestaltered

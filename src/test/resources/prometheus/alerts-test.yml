@@ -30,7 +30,7 @@ tests:
       - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x600'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
       - {series: 'refund_requests_total{instance="a",answer="signature_missing"}', values: '0x560 1x40'}
-      - {series: 'refund_review_open{instance="a",reason="request_altered"}', values: '0x560 1x40'}
+      - {series: 'refund_calls_refused_total{instance="a",why="request_invalid"}', values: '0x560 1x40'}
       - {series: 'refund_events_dead{instance="a"}', values: '1x600'}
       - {series: 'refund_health_down{instance="a",component="settings"}', values: '1x600'}
       - {series: 'refund_temporal_certificate_expiring{instance="a"}', values: '1x600'}
