@@ -159,7 +159,7 @@ class DeskDayIT {
                 .isBetween(1200.0, 1700.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
-        ann.follow("Decide together for “Provider declines for now").assertAccessible();
+        ann.follow("Decide together for “Needs a fix and a resend").assertAccessible();
         assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")

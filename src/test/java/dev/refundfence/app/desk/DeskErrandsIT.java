@@ -120,14 +120,14 @@ class DeskErrandsIT {
         ann.open(scene.page("refund", keys.getFirst())).assertAccessible();
 
         ann.open("/desk")
-                .follow("Decide together for “Other money has left")
+                .follow("Decide together for “Possible duplicate")
                 .activate(ann.page.locator(".selection a").first())
                 .assertAccessible();
         assertThat(decide(ann, "Both are owed", "Decide the selected")).contains("20 of 20 saved");
         bob.open("/desk")
                 .follow("Approve together for “Decision waits")
                 .activate(bob.page.locator(".selection a").first());
-        assertThat(bob.assertAccessible().text()).contains("Other money: €89.90");
+        assertThat(bob.assertAccessible().text()).contains("€89.90 of this payment has already gone back");
         assertThat(bob.press("Approve the selected").text()).contains("20 of 20 saved");
 
         assertEffort("settle twenty equal reviews", 7, 2);

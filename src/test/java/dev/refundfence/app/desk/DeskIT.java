@@ -162,7 +162,7 @@ class DeskIT {
     void many_are_decided_together_and_one_that_changed_is_left_alone() {
         List.of("desk-many-1", "desk-many-2").forEach(key -> scene.refusedForNow(key, AMOUNT));
         bob.open("/desk")
-                .follow("Decide together for “Provider declines for now")
+                .follow("Decide together for “Needs a fix and a resend")
                 .follow("none")
                 .toggle("desk-many-1")
                 .toggle("desk-many-2");
@@ -192,9 +192,34 @@ class DeskIT {
         scene.shop.awaitState("desk-second", "manual_review");
 
         assertThat(decide(bob.open(scene.page("refund", "desk-second")), "Send it again", "and ask for approval"))
-                .contains("Check first", "€15.00 · desk-first · refunded");
+                .contains("Check first", "€15.00 of this payment has already gone back", "for desk-first");
         assertThat(ann.open("/desk/many?cause=proposed").text()).contains("Check first: its payment has other refunds");
         assertThat(ann.page.getByLabel("desk-second").isChecked()).isFalse();
+    }
+
+    @Test
+    void difference_is_refunded_after_already_paid() {
+        scene.shop.allowSendsTo("stripe", false);
+        try {
+            scene.ask("jacket", new Money(3490, "EUR"), "Too small");
+            scene.stripe.refundInDashboard(DeskScene.atStripe("jacket"), 3000);
+        } finally {
+            scene.shop.allowSendsTo("stripe", true);
+        }
+        scene.shop.awaitState("jacket", "manual_review");
+        String page = scene.page("refund", "jacket");
+        ann.open("/desk/many?cause=possible_duplicate").assertAccessible();
+        assertThat(ann.open(page).unfold("Cancel this refund").choose("Already paid").assertAccessible().text())
+                .contains("€30.00 of this payment has already gone back", "€4.90 less than this refund");
+        decide(ann, "Already paid", SAVE);
+        bob.open(page).press("Approve: close €34.90");
+
+        ann.open(page).assertAccessible().follow("Refund the difference").press("Refund this payment").assertAccessible();
+        String key = ann.type("Reason", "shipping").press("Ask for approval").page.url().replaceAll(".*key=", "");
+        bob.open(scene.page("approval", key)).press("Approve and send €4.90");
+
+        scene.shop.awaitState(key, "succeeded");
+        assertThat(scene.moved("jacket")).containsExactlyInAnyOrder(3000L, 490L);
     }
 
     @Test
@@ -205,8 +230,8 @@ class DeskIT {
                         .text())
                 .contains("Possibly paid already", "€15.00 Confirmed");
 
-        ann.choose("Other money has paid it");
-        decide(ann.assertAccessible(), "Other money has paid it", SAVE);
+        ann.choose("Already paid");
+        decide(ann.assertAccessible(), "Already paid", SAVE);
         assertThat(bob.open(scene.page("refund", "return-40212"))
                         .press("Approve: close €15.00")
                         .text())

@@ -269,8 +269,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     .where(isClosedRefundOf(id))
                     .groupBy(REFUND_JOBS.BATCH_STATUS, step)
                     .forEach(group -> {
-                        int[] counts = LineResult.Outcome.of(group.value1()) == LineResult.Outcome.PAID ? paid : unpaid;
-                        counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
+                        LineResult.Outcome outcome = LineResult.Outcome.of(group.value1());
+                        if (outcome != LineResult.Outcome.SKIPPED) {
+                            int[] counts = outcome == LineResult.Outcome.PAID ? paid : unpaid;
+                            counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
+                        }
                     });
             List<ChartPoint> points = new ArrayList<>(List.of(new ChartPoint(start, 0, 0)));
             for (int i = 0; i < steps; i++) {

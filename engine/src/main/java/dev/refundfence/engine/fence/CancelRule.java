@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import java.util.List;
+
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
@@ -17,26 +19,31 @@ public final class CancelRule {
     private CancelRule() {}
 
     /** False if the refund was never sent, if the provider has declined every send, or if it has proven that the refund failed. */
-    public static boolean maySendHavePaid(LockedRefund refund) {
-
-        if (refund.facts().undeclinedSendsThatMayHaveArrived().isEmpty()) {
+    public static boolean maySendHavePaid(RefundHistory history) {
+        if (history.facts().undeclinedSendsThatMayHaveArrived().isEmpty()) {
             return false;
         }
 
         // A proven failure counts once RefundPolicy has accepted it. Until then, another send may still arrive and pay.
-        ReviewReason review = refund.row.getReviewReason();
+        ReviewReason review = history.row().getReviewReason();
         boolean isStillLookedUp = review == ReviewReason.OUTCOME_UNKNOWN
-                || (refund.row.getNextAction() == NextAction.RECONCILE
+                || (history.row().getNextAction() == NextAction.RECONCILE
                         && (review == null || review == ReviewReason.DATA_LOSS));
-        return isStillLookedUp || !refund.history().hasRetryableFailure();
+        return isStillLookedUp || !history.hasRetryableFailure();
     }
 
     /** Whether the refund is ready or in review, no send can have paid it, and no report says that it was paid. */
     public static boolean canCancel(LockedRefund refund) {
-        return (refund.state() == RefundState.READY || refund.state() == RefundState.MANUAL_REVIEW)
-                && !maySendHavePaid(refund)
-                && refund.history().unread().isEmpty()
-                && refund.outflows().stream().noneMatch(Outflow::lowersBalance);
+        return canCancel(refund.history(), refund.outflows());
+    }
+
+    /** The same question without a lock, for display. {@code outflows} are those that pay the refund. */
+    public static boolean canCancel(RefundHistory history, List<Outflow> outflows) {
+        RefundState state = history.row().getState();
+        return (state == RefundState.READY || state == RefundState.MANUAL_REVIEW)
+                && !maySendHavePaid(history)
+                && history.unread().isEmpty()
+                && outflows.stream().noneMatch(Outflow::lowersBalance);
     }
 
     /** Closes the refund as cancelled. Check {@link #canCancel} first. */

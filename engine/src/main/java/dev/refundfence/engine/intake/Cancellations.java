@@ -81,7 +81,7 @@ public final class Cancellations {
         if (status.state().isClosed()) {
             return status.state() == RefundState.CANCELLED ? new Cancelled(status) : new Closed(status);
         }
-        return !CancelRule.maySendHavePaid(refund)
+        return !CancelRule.maySendHavePaid(refund.history())
                 ? new InProgress(Objects.requireNonNullElse(status.dueIn(), RETRY_AFTER_WHILE_IN_REVIEW))
                 : new AlreadyBegun(status);
     }

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review;
 
+import dev.refundfence.engine.fence.CancelRule;
+
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -175,7 +177,7 @@ final class DecisionFactsReader {
                                 .toList(),
                         job == null ? related.outflowWebhooks(payment) : 0,
                         job == null ? related.disputeLines(payment) : 0),
-                job == null ? null : toRefund(job, related),
+                job == null ? null : toRefund(job, books, related),
                 related.newestProposal(rows, row -> row.getResolution() != Resolution.SEND));
     }
 
@@ -254,13 +256,14 @@ final class DecisionFactsReader {
                 .toList();
     }
 
-    private RefundUnderReview toRefund(RefundHistory history, RelatedRows related) {
+    private RefundUnderReview toRefund(RefundHistory history, PaymentBooks books, RelatedRows related) {
         RefundJobsRecord row = history.row();
         return new RefundUnderReview(
                 row.getId(),
                 row.getAttempt(),
                 Jobs.amount(row),
                 history.isCancelledForOperators(),
+                CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.getId()))),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),
                 row.getSentRequest(),

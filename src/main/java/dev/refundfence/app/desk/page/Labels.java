@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk.page;
 
+import dev.refundfence.engine.review.rules.ReviewState.ExternalMoney;
+
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.core.Money;
@@ -56,9 +58,7 @@ public final class Labels {
 
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
-        if (refund.state().equals("paid_another_way")) {
-            return "transferred";
-        }
+        
         if (refund.state().equals("ready") && refund.nextRunAt() == null) {
             return "held";
         }
@@ -71,7 +71,7 @@ public final class Labels {
             case "proposed", "held_approval" -> "approve";
             case "returned", "unpaid" -> "contact";
             case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
-            case "request_altered" -> "escalate";
+            
             case "held_disputed" -> "held";
             case "insufficient_balance" -> "top_up";
             case "seller_balance_low", "seller_disconnected" -> "ask_seller";
@@ -102,6 +102,17 @@ public final class Labels {
                 + " · " + message("kind." + outflow.kind().word())
                 + (outflow.kind() == OutflowKind.UNEXPLAINED ? "" : " " + outflow.reference())
                 + " · " + state(outflow);
+    }
+
+    /** How much external money there is, and how much of that was already known, in whole sentences. Empty if none is confirmed. */
+    public static String externalMoney(ExternalMoney external, String currency, CurrentUser user) {
+        if (external.minor() == 0) {
+            return "";
+        }
+        long seenMinor = Math.min(external.seenMinor(), external.minor());
+        return Messages.joinSentences(
+                message(external.openRefunds().isEmpty() ? "external.left" : "external.left_or_reserved", user.money(external.minor(), currency)),
+                seenMinor == 0 ? "" : message("external.seen", user.money(seenMinor, currency)));
     }
 
     /**

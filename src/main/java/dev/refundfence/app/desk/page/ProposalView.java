@@ -32,8 +32,7 @@ public record ProposalView(
 
     public static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
         Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
-        Optional<Outflow> named = Stream.concat(
-                        reviewState.outflows().stream(), reviewState.external().outflows().stream())
+        Optional<Outflow> named = reviewState.outflows().stream()
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();

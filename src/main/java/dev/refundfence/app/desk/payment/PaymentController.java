@@ -84,15 +84,16 @@ class PaymentController {
         this.refunds = refunds;
     }
 
+    /** {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. */
     @GetMapping("/desk/payment")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView show(
-            @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after) {
+            @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after, @RequestParam @Nullable Long suggest) {
         return page(
                 paymentSubject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
-                DecisionForm.EMPTY);
+                DecisionForm.EMPTY, suggest);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -114,11 +115,11 @@ class PaymentController {
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(page(payment, null, form), refused, user);
+            return DecisionForm.withRefusal(page(payment, null, form, null), refused, user);
         }
     }
 
-    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form) {
+    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
@@ -150,7 +151,8 @@ class PaymentController {
                 .addObject(
                         "disputedMinor",
                         disputedMinor(reviewState, details.stored().payment().captured()))
-                .addObject("refundForm", RefundForm.of(details.stored()))
+                .addObject("refundForm", RefundForm.of(
+Objects.requireNonNullElse(suggestedMinor, details.stored().refundableMinor()), details.stored().payment().captured().currency()))
                 .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
                 .addObject(
                         "hasRefundInReview",

@@ -12,12 +12,10 @@ record RefundForm(String key, String amount) {
 
     private static final Pattern KEY_FORMAT = Pattern.compile("desk-[0-9a-f]{16}");
 
-    /** Offers all that is left of the payment. */
-    static RefundForm of(StoredPayment stored) {
-        int decimals = Money.decimals(stored.payment().captured().currency());
-        BigDecimal left = BigDecimal.valueOf(stored.refundableMinor(), decimals);
-        BigDecimal shortest = left.stripTrailingZeros();
-        return withNewKey(left.signum() == 0 ? "" : (shortest.scale() > 0 ? left : shortest).toPlainString());
+    static RefundForm of(long minor, String currency) {
+        BigDecimal amount = BigDecimal.valueOf(minor, Money.decimals(currency));
+        BigDecimal shortest = amount.stripTrailingZeros();
+        return withNewKey(minor <= 0 ? "" : (shortest.scale() > 0 ? amount : shortest).toPlainString());
     }
 
     // 60 random bits, short enough to read out. If a key is ever repeated, the dialog says "already recorded" and

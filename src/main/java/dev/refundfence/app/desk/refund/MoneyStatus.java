@@ -40,7 +40,7 @@ public enum MoneyStatus implements LowerCaseEnum {
     // This refund has not paid the customer, but a dispute, a transfer or another refund may have.
     DISPUTED("warn", "next.dispute"),
     ENDED_AND_DISPUTED("warn", "next.dispute_then_ask"),
-    CHARGED_BACK("warn", "next.check_other_money"),
+    
     MAYBE_PAID_OTHERWISE("warn", "next.check_other_money"),
     TRANSFER_UNCONFIRMED("warn", "advice.transfer_unapproved"),
 
@@ -49,6 +49,8 @@ public enum MoneyStatus implements LowerCaseEnum {
     REFUNDED_EARLIER("good", "next.none"),
     TRANSFERRED("good", "next.none"),
     ALREADY_PAID("good", "next.none"),
+    PARTLY_PAID("warn", "next.refund_difference"),
+    CHARGED_BACK("warn", "next.none"),
     MAYBE_PAID_TWICE("bad", "advice.paid_twice"),
     FAILED("bad", "next.pay_anew"),
     RETURNED("bad", "advice.returned"),
@@ -67,7 +69,7 @@ public enum MoneyStatus implements LowerCaseEnum {
 
     /** Whether the headline itself warns that the customer may have the money from elsewhere. */
     public boolean warnsOfOtherMoney() {
-        return this == MAYBE_PAID_OTHERWISE || this == MAYBE_PAID_TWICE || this == CHARGED_BACK;
+        return this == MAYBE_PAID_OTHERWISE || this == MAYBE_PAID_TWICE ;
     }
 
     static MoneyStatus of(RefundViewModel view) {
@@ -77,14 +79,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         return switch (view.state()) {
             case READY, RUNNING, MANUAL_REVIEW -> ofNotClosed(view);
             case SUCCEEDED -> ofPaid(view, view.isDeclared() ? REFUNDED_EARLIER : REFUNDED);
-            case PAID_ANOTHER_WAY ->
-                ofPaid(
-                        view,
-                        TransitionCause.MANUAL_PAYOUT
-                                        .word()
-                                        .equals(view.refund().failureCode())
-                                ? TRANSFERRED
-                                : ALREADY_PAID);
+            case PAID_ANOTHER_WAY -> ofPaid(view, ofPaidAnotherWay(view));
             case FAILED -> ofClosedWithoutSuccess(view, FAILED);
             case RETURNED -> ofClosedWithoutSuccess(view, RETURNED);
             case CANCELLED -> ofClosedWithoutSuccess(view, CANCELLED);
@@ -101,8 +96,14 @@ public enum MoneyStatus implements LowerCaseEnum {
         return differs && view.hasCompletedProviderPayout() ? REPORTED_PAID : recorded;
     }
 
-    private static MoneyStatus ofClosedWithoutSuccess(RefundViewModel view, MoneyStatus recorded) {
+    private static MoneyStatus ofPaidAnotherWay(RefundViewModel view) {
+        if (view.isAlreadyPaid()) {
+            return view.standing().shortfallMinor() > 0 ? PARTLY_PAID : ALREADY_PAID;
+        }
+        return TransitionCause.DISPUTE_LOST.word().equals(view.refund().failureCode()) ? CHARGED_BACK : TRANSFERRED;
+    }
 
+    private static MoneyStatus ofClosedWithoutSuccess(RefundViewModel view, MoneyStatus recorded) {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
@@ -119,7 +120,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
-        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) || view.isInReviewFor(ReviewReason.DECISION_UNAPPROVED)) {
+        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) ) {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.
@@ -162,8 +163,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         String stop = view.details().stopReason();
         return switch (stop == null ? null : StopReason.of(stop)) {
             case null -> SCHEDULED;
-            // Not shown as delayed: a pause that stopped the last attempt has ended (see above), and the wait for
-            // a payment read is routine.
+            // Not shown as delayed: the pause that stopped the last attempt has ended (see above).
             case PAUSED -> SCHEDULED;
             case NOT_APPROVED -> AWAITING_APPROVAL;
             case DISPUTED -> DISPUTED;
@@ -176,9 +176,6 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.standing().disputed()) {
             return view.state().isClosed() ? ENDED_AND_DISPUTED : DISPUTED;
         }
-        if (view.confirmedSuspects().stream().anyMatch(other -> other.outflow().kind() == OutflowKind.DISPUTE)) {
-            return CHARGED_BACK;
-        }
-        return view.paidOtherwiseWarning() == null ? unpaid : MAYBE_PAID_OTHERWISE;
+        return view.mayBePaidByExternalMoney() ? MAYBE_PAID_OTHERWISE : unpaid;
     }
 }

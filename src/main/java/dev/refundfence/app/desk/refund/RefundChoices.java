@@ -23,7 +23,7 @@ import java.util.Map;
 
 /**
  * The decisions about a refund, arranged for its page. For example, the review {@code possible_duplicate} asks what the other money was for,
- * so "Other money has paid it" and "Both are owed" come first. Templates call the public methods.
+ * so "Already paid" and "Both are owed" come first. Templates call the public methods.
  *
  * @param offered the decisions that are possible now, with the answers first
  * @param answers the decisions that answer the page's question, even those that are impossible now
@@ -46,14 +46,12 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         return new RefundChoices(answersFirst(view.standing().offered(), answers), answers, impossible);
     }
 
-    /** The decisions that answer the question in this reason's message {@code advice.*}. Empty if only an engineer can answer. */
+    /** The decisions that answer the question in this reason's message {@code advice.*}.  */
     public static List<Resolution> answersTo(ReviewReason reason) {
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case OUTCOME_UNKNOWN, DATA_LOSS -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
-
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
-
             case PAYMENT_DISPUTED,
                     NOT_CAPTURED,
                     CHECK_PAYMENT,
@@ -62,11 +60,10 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
                     SELLER_DISCONNECTED,
                     FIX_AND_RESEND,
                     REFUSAL_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
-
             case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
             case POSSIBLE_DUPLICATE -> List.of(ALREADY_PAID, BOTH_OWED);
-            case DECISION_UNAPPROVED -> List.of(PAID_ANOTHER_WAY, ALREADY_PAID, SEND_AGAIN);
+            case DECISION_UNAPPROVED -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY);
         };
     }
 

@@ -57,7 +57,7 @@ public class RefundPageController {
                 changed, message("refund.changed"), user.refundLink(caller, key) + "&seen=" + seen);
     }
 
-    /** Cancels an unsent refund that an operator has requested, such as 45.00 that should have been 4.50. */
+    /** Cancels a refund that cannot have been paid, such as a held one that was settled with a voucher. */
     @PostMapping("/desk/refund/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param isPaused whether sends to its provider are paused
  * @param batchState null unless the refund belongs to a batch
  * @param queuePlace its place in the queue; null unless it is queued for its send
- * @param otherRefunds one event for each of the payment's other refunds that is paid or open
+ * @param openRefunds the open refunds that are part of the external money
  * @param events the refund's timeline, oldest first
  */
 public record RefundViewModel(
@@ -58,12 +58,12 @@ public record RefundViewModel(
         @Nullable BatchState batchState,
         @Nullable QueuePosition queuePlace,
 
-        List<Event> otherRefunds,
+        List<Refund> openRefunds,
         List<Event> events) {
 
     // Caps the lists of the payment's other outflows and refunds, to keep the page small. The payment's page lists
     // more.
-    private static final int MAX_LISTED = 20;
+    static final int MAX_LISTED = 20;
 
     /**
      * What the desk shows beside a refund's {@link RefundDetails}.
@@ -117,15 +117,6 @@ public record RefundViewModel(
                 && WaitsFor.followUps().stream().map(WaitsFor::word).toList().contains(inboxItem.reason());
     }
 
-    /** Whether an operator has requested this single refund, and it waits unsent. One that awaits its approval is rejected instead. */
-    public boolean offersCancel() {
-        Refund refund = details.refund();
-        return details.requestedBy() != null
-                && refund.batchId() == null
-                && RefundState.of(refund.state()) == RefundState.READY
-                && refund.firstSentAt() == null
-                && (inboxItem == null || !Reviews.HELD_APPROVAL.equals(inboxItem.reason()));
-    }
 
     public boolean waitsForTopUp() {
         return inboxItem != null
@@ -145,8 +136,25 @@ public record RefundViewModel(
 
     /** Whether to warn that the customer may already have the money, before the user pays or decides this refund. */
     public boolean needsWarning() {
-        return (!otherRefunds.isEmpty() || paidOtherwiseWarning() != null) && (isUnpaid() || inboxItem != null);
+        return paidOtherwiseWarning() != null && (isUnpaid() || inboxItem != null);
     }
+
+    public boolean hasExternalMoney() {
+        return !standing.external().outflows().isEmpty() || !standing.external().openRefunds().isEmpty();
+    }
+
+    /**
+     * Whether external money is a reason to doubt that this refund is still owed. Not all of it is: a lost dispute of 20.00 does not stop
+     * a refund of 150.00.
+     */
+    boolean mayBePaidByExternalMoney() {
+        boolean stopsManualPayout = standing.choices().stream().anyMatch(choice -> choice.resolution() == Resolution.BOTH_OWED)
+                || standing.external().outflows().stream().anyMatch(entry -> !entry.outflow().isConfirmed());
+        return standing.possibleDuplicate()
+                || isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.EXCEEDS_REFUNDABLE, ReviewReason.REFUSAL_UNCLEAR)
+                || (isUnpaid() && stopsManualPayout);
+    }
+
 
     /**
      * The message key of the strongest sign that the customer may already have the money, such as a dispute or a refund
@@ -155,17 +163,6 @@ public record RefundViewModel(
     public @Nullable String paidOtherwiseWarning() {
         if (standing.disputed()) {
             return "paid_otherwise.disputed";
-        }
-        long elsewhere = standing.external().outflows().stream()
-                .filter(suspect -> suspect.operationKey() == null)
-                .filter(suspect -> {
-                    Money amount = suspect.outflow().amount();
-                    return amount == null || amount.currency().equals(refund().currency());
-                })
-                .mapToLong(OutflowEntry::countedMinor)
-                .sum();
-        if (elsewhere >= refund().amountMinor()) {
-            return "paid_otherwise.probably";
         }
         if (isUnpaid()
                 && !hasCompletedProviderPayout()
@@ -176,14 +173,7 @@ public record RefundViewModel(
         if (isInReviewFor(ReviewReason.REFUSAL_UNCLEAR)) {
             return "paid_otherwise.refusal";
         }
-        if (standing.external().outflows().stream()
-                .anyMatch(suspect -> !suspect.outflow().lowersBalance())) {
-            return "paid_otherwise.dismissed";
-        }
-        return standing.external().outflows().isEmpty()
-                        && standing.external().openRefunds().isEmpty()
-                ? null
-                : "paid_otherwise.possibly";
+        return hasExternalMoney() ? "paid_otherwise.possibly" : null;
     }
 
     /** Whether the cause's own explanation says what {@link #paidOtherwiseWarning} would. */
@@ -209,18 +199,14 @@ public record RefundViewModel(
                         .orElse(null);
     }
 
-    /** Whether the review asks what other money was for, although none is confirmed, so that neither answer is possible yet. */
+    /** Whether the refund is a possible duplicate only because of money that is not confirmed, so that it is too early to answer. */
     boolean awaitsConfirmationOfOtherMoney() {
-        return isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE)
-                && standing.external().openRefunds().isEmpty()
-                && standing.external().outflows().stream()
-                        .map(OutflowEntry::outflow)
-                        .allMatch(other -> other.lowersBalance() && !other.isConfirmed());
+        return isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE) && !standing.possibleDuplicate();
     }
 
     /** Whether the next step is taken on the payment's page. */
     public boolean continuesOnPaymentPage() {
-        return waitsForCase() || awaitsConfirmationOfOtherMoney() || isInReviewFor(ReviewReason.DECISION_UNAPPROVED);
+        return waitsForCase() || awaitsConfirmationOfOtherMoney() ;
     }
 
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
@@ -230,26 +216,20 @@ public record RefundViewModel(
                 && own.outflow().reference().equals(Outflow.transferReference(proposal.id()));
     }
 
-    /**
-     * The payment's other outflows that may already have paid the customer what this refund is for. The largest come first, so that small
-     * ones cannot push them off the page.
-     */
-    public List<OutflowEntry> suspects() {
+    /** The largest come first, so that small ones cannot push them off the page. */
+    public List<OutflowEntry> externalOutflows() {
         return standing.external().outflows().stream()
                 .sorted(Comparator.comparingLong(OutflowEntry::countedMinor).reversed())
                 .limit(MAX_LISTED)
                 .toList();
     }
 
-    public List<OutflowEntry> confirmedSuspects() {
-        return suspects().stream()
-                .filter(suspect -> suspect.outflow().isConfirmed())
-                .toList();
+    /** Whether operators have ended the refund because external money has paid the customer. */
+    public boolean isAlreadyPaid() {
+        return TransitionCause.ALREADY_PAID.word().equals(refund().failureCode());
     }
 
-    public List<String> laterRefunds() {
-        return standing.external().openRefunds().stream().limit(MAX_LISTED).toList();
-    }
+
 
     /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
     private boolean waitsForCase() {
@@ -449,7 +429,7 @@ public record RefundViewModel(
         return standing.offered().stream().anyMatch(choice -> choice.resolution() == Resolution.PAID_ANOTHER_WAY);
     }
 
-    /** Whether the refund has failed or its money came back to us, and the customer was not paid in another way. */
+    /** Whether the refund has failed, or its money came back to us. */
     public boolean isUnpaid() {
         return state() == RefundState.FAILED || state() == RefundState.RETURNED;
     }

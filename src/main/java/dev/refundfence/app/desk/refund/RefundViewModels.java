@@ -95,7 +95,10 @@ public final class RefundViewModels {
                         .map(Batch::state)
                         .orElse(null),
                 queuePositions.find(refund),
-                others,
+                findAll(reviewState.external().openRefunds().stream()
+                        .limit(RefundViewModel.MAX_LISTED)
+                        .map(open -> parseKey(caller, open))
+                        .toList()),
                 Timeline.of(details, reviewState, background, others, user));
     }
 
@@ -140,6 +143,9 @@ public final class RefundViewModels {
 
     /** As {@link #find}, with one statement. Leaves out the keys that name no refund. */
     public List<RefundDetails.Refund> findAll(List<RefundKey> keys) {
+        if (keys.isEmpty()) {
+            return List.of();
+        }
         return refunds.findAll(keys).values().stream()
                 .map(RefundQueries.RefundWithExtras::refund)
                 .toList();

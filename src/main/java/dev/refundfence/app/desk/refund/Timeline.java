@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk.refund;
 
+import dev.refundfence.engine.types.OutflowKind;
+
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
@@ -86,7 +88,9 @@ public final class Timeline {
             timeline.addObservation(evidence.get(i), i >= evidence.size() - MAX_SHOWN_PAYLOADS);
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
-        reviewState.external().outflows().forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
+        reviewState.external().outflows().stream()
+.filter(entry -> entry.operationKey() == null || entry.outflow().kind() != OutflowKind.REFUND)
+.forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);
@@ -108,8 +112,8 @@ public final class Timeline {
             if (!other.operationKey().equals(details.refund().operationKey())) {
                 String state = switch (other.state()) {
                     case "succeeded" -> message("timeline.other_refunded");
-                    case "failed", "returned", "cancelled" -> message("timeline.other_in_doubt");
-                    default -> message("timeline.other_open");
+                    case "ready", "running", "manual_review" -> message("timeline.other_open");
+ default -> message("timeline.other_in_doubt");
                 };
                 timeline.add(
                         other.createdAt(),
@@ -224,13 +228,14 @@ public final class Timeline {
             case "confirm_nothing_moved" -> add(change.at(), "bad", message("change.failed"), null);
             case "refused", "failed" ->
                 add(change.at(), "bad", message(title), StringUtils.capitalize(Labels.failureReason(reason)));
+            case "already_paid", "manual_payout", "dispute_lost" -> add(change.at(), "good", message(title), null);
             case "returned" -> add(change.at(), "bad", message(title), null);
             case "review" -> add(change.at(), "warn", message(title), message("cause." + change.reviewReason()));
             case "cancelled" -> {
                 if (ProposalStatus.REJECTED.word().equals(details.refund().failureCode())) {
                     add(change.at(), "", message("timeline.request_rejected", change.actor()), reason);
                 }
-                add(change.at(), "", message(title), null);
+                add(change.at(), "", message(title, change.actor()), null);
             }
             case "taken_over", "reopened", "send_again" -> add(change.at(), "", message(title), null);
             default -> {

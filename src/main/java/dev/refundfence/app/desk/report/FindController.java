@@ -107,6 +107,7 @@ public class FindController {
             BigInteger cameBack,
             BigInteger declared,
             BigInteger open,
+            BigInteger paidAnotherWay,
             BigInteger notPaid) {
 
         static Total of(String currency, List<Sum> all) {
@@ -120,6 +121,7 @@ public class FindController {
                     sumOf(ours, RefundState.RETURNED::equals),
                     sumOf(sums.stream().filter(Sum::declared).toList(), any -> true),
                     sumOf(ours, state -> !state.isClosed()),
+                    sumOf(ours, RefundState.PAID_ANOTHER_WAY::equals),
                     sumOf(ours, Set.of(RefundState.FAILED, RefundState.CANCELLED)::contains));
         }
 

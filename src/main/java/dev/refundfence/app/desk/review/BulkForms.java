@@ -1,5 +1,13 @@
 package dev.refundfence.app.desk.review;
 
+import dev.refundfence.core.RefundKey;
+
+import dev.refundfence.engine.report.RefundDetails.Refund;
+
+import dev.refundfence.app.desk.refund.RefundViewModels;
+
+import java.util.Comparator;
+
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
@@ -55,7 +63,9 @@ public final class BulkForms {
     // The limit for the HTML of all rows together, which keeps the page under 150 KB.
     private static final int MAX_HTML_BYTES = 130_000;
 
-    private static final Set<String> CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND = Set.of(
+    private static final int MAX_EXTERNAL_LISTED = 5;
+
+    private static final Set<String> CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID = Set.of(
             ReviewReason.AMOUNT_MISMATCH.word(),
             ReviewReason.OUTCOME_UNKNOWN.word(),
             ReviewReason.PENDING_TOO_LONG.word());
@@ -64,8 +74,10 @@ public final class BulkForms {
     private final ReviewService service;
     private final Reviews reviews;
     private final UndeliveredEvents events;
+    private final RefundViewModels views;
 
-    BulkForms(WorkList workList, ReviewService service, Reviews reviews, UndeliveredEvents events) {
+    BulkForms(WorkList workList, ReviewService service, Reviews reviews, UndeliveredEvents events, RefundViewModels views) {
+        this.views = views;
         this.service = service;
         this.workList = workList;
         this.reviews = reviews;
@@ -124,7 +136,9 @@ public final class BulkForms {
      * @param value the checkbox's value: the entry's id, plus any version or effect that was shown; empty if the user cannot decide it
      * @param link the address of the entry's page; empty if it has none
      * @param warning what to check before deciding, or empty; a row with a warning is not ticked in advance
-     * @param otherMoney the other money that the decision is about, or empty; such a row is ticked only when the user selects it or all
+     * @param english why the refund needs review, in detail; may be empty
+     * @param externalMoney the lines that describe the money that the decision is about; a row that has any is ticked only when the user
+     *     selects it or all
      */
     public record Row(
             String value,
@@ -134,26 +148,21 @@ public final class BulkForms {
             @Nullable Money amount,
             Instant since,
             String warning,
-            String otherMoney) {
+ String english,
+ List<String> externalMoney) {
 
         public Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
-            this(value, name, link, detail, amount, since, "", "");
+            this(value, name, link, detail, amount, since, "", "", List.of());
         }
 
-        /** This row, naming the only other money of its payment. That takes the place of the general warning about such money. */
-        Row askingAbout(@Nullable ReviewState state, CurrentUser user) {
-            OutflowEntry other = state == null || state.external().outflows().isEmpty()
-                    ? null
-                    : state.external().outflows().getFirst();
-            return other == null
-                    ? this
-                    : new Row(value, name, link, detail, amount, since, "", Labels.outflow(other.outflow(), user));
+        Row withFacts(String warning, String english, List<String> externalMoney) {
+            return new Row(value, name, link, detail, amount, since, warning, english, externalMoney);
         }
 
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int estimatedHtmlBytes() {
             return 600
-                    + HtmlUtils.htmlEscape(value + name + name + link + detail + otherMoney, "UTF-8")
+                    + HtmlUtils.htmlEscape(value + name + name + link + detail + english + String.join("<p></p>", externalMoney), "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
         }
@@ -187,7 +196,7 @@ public final class BulkForms {
     private List<Row> followUpRows(String cause, CurrentUser user) {
         return inboxEntries(cause).stream()
                 .map(item ->
-                        row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), "", user))
+                        row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), user))
                 .toList();
     }
 
@@ -204,10 +213,8 @@ public final class BulkForms {
     }
 
     // Only refunds in manual review are decided together; questions about a payment's money are decided on its page.
-    // transfer_unapproved is excluded, because that cause names both a reason for review and such a question.
     private static boolean canBeDecidedInBulk(String cause) {
-        return !cause.equals(CaseReason.TRANSFER_UNAPPROVED.word())
-                && Stream.of(ReviewReason.values())
+        return  Stream.of(ReviewReason.values())
                         .anyMatch(reason -> reason.word().equals(cause));
     }
 
@@ -222,29 +229,62 @@ public final class BulkForms {
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
+        boolean isPossibleDuplicate = cause.equals(ReviewReason.POSSIBLE_DUPLICATE.word());
+        Map<Subject, String> details = pendingReasons(items);
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
             ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
             reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
-            Row row = row(
-                    item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
-                    item,
-                    item.caller() + " · " + Labels.provider(item.provider()),
-                    reviewState.disputed() ? message("many.disputed") : otherRefundsWarning(reviewState),
-                    user);
-            rows.add(asksAboutOtherMoney(cause) ? row.askingAbout(reviewState, user) : row);
+            List<String> external = isPossibleDuplicate ? externalMoney(item, reviewState, user) : List.of();
+            rows.add(row(
+                            item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
+                            item,
+                            item.caller() + " · " + Labels.provider(item.provider()),
+                            user)
+                    .withFacts(
+                            warning(reviewState, external),
+                            external.isEmpty() ? details.getOrDefault(item.subject(), "") : "",
+                            external));
         }
         List<Choice> choices = offered.stream()
                 .filter(Resolution::isAllowedInBulk)
-                .filter(offer -> offer != Resolution.BOTH_OWED || asksAboutOtherMoney(cause))
+                .filter(offer -> offer != Resolution.BOTH_OWED || isPossibleDuplicate)
                 .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
         return new BulkForm("decide", rows, RefundChoices.answersFirst(choices, answersTo(cause)));
     }
 
-    private static boolean asksAboutOtherMoney(String cause) {
-        return cause.equals(ReviewReason.POSSIBLE_DUPLICATE.word());
+    private Map<Subject, String> pendingReasons(List<OpenReview> items) {
+        List<RefundKey> keys = items.stream()
+                .map(item -> RefundViewModels.parseKey(item.caller(), Objects.requireNonNull(item.operationKey())))
+                .toList();
+        Map<Subject, String> reasons = new HashMap<>();
+        for (Refund refund : views.findAll(keys)) {
+            reasons.put(new Subject.OfRefund(refund.key()), Objects.requireNonNullElse(refund.pendingReason(), ""));
+        }
+        return reasons;
+    }
+
+    /** The sum of the refund's external money, and then its parts, the largest outflow first. Empty if none is confirmed. */
+    private static List<String> externalMoney(OpenReview item, ReviewState state, CurrentUser user) {
+        ReviewState.ExternalMoney external = state.external();
+        if (external.minor() == 0) {
+            return List.of();
+        }
+        List<String> parts = Stream.concat(
+                        external.outflows().stream()
+                                .sorted(Comparator.comparingLong(OutflowEntry::countedMinor).reversed())
+                                .map(entry -> Labels.outflow(entry.outflow(), user)),
+                        external.openRefunds().stream().map(key -> message("external.open_refund", key)))
+                .toList();
+        List<String> lines = new ArrayList<>();
+        lines.add(Labels.externalMoney(external, item.currency(), user));
+        parts.stream().limit(MAX_EXTERNAL_LISTED).forEach(lines::add);
+        if (parts.size() > MAX_EXTERNAL_LISTED) {
+            lines.add(message("external.more", parts.size() - MAX_EXTERNAL_LISTED));
+        }
+        return lines;
     }
 
     /** The decisions that answer this cause's question; empty unless the cause is a reason for review. */
@@ -258,8 +298,8 @@ public final class BulkForms {
         Map<Subject, ReviewState> reviewStates = service.reviewStates(List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
-            boolean needsOwnPage = !LowerCaseEnum.parse(Resolution.class, proposal.resolution())
-                    .isAllowedInBulk();
+            Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
+            boolean needsOwnPage = !resolution.isAllowedInBulk();
             String value = needsOwnPage || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
@@ -277,33 +317,30 @@ public final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            Row row = row(
-                    value,
-                    item,
-                    detail,
-                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, reviewStates),
-                    user);
-            boolean saysBothAreOwed =
-                    asksAboutOtherMoney(item.reason()) && proposal.resolution().equals(Resolution.BOTH_OWED.word());
-            rows.add(saysBothAreOwed ? row.askingAbout(reviewStates.get(item.subject()), user) : row);
+            ReviewState state = reviewStates.get(item.subject());
+            List<String> external = state != null && resolution == Resolution.BOTH_OWED
+                    ? externalMoney(item, state, user)
+                    : List.of();
+            String warning = needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, external);
+            rows.add(row(value, item, detail, user).withFacts(warning, "", external));
         }
         return rows;
     }
 
-    private static String approverWarning(OpenReview item, Map<Subject, ReviewState> reviewStates) {
-        if (CAUSES_WHERE_PROVIDER_SHOWS_A_REFUND.contains(item.reason())) {
-            return message("many.provider_shows");
+    private static String approverWarning(
+            OpenReview item, Resolution resolution, @Nullable ReviewState state, List<String> externalMoney) {
+        if (resolution == Resolution.CONFIRM_NOTHING_MOVED && CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID.contains(item.reason())) {
+            return message("many.may_be_paid");
         }
-        // An entry about a whole payment concerns money that has already left it, so it always gets the warning about
-        // other refunds.
-        ReviewState state = reviewStates.get(item.subject());
-        return item.subject() instanceof Subject.OfRefund && state != null
-                ? otherRefundsWarning(state)
-                : message("many.other_refunds");
+        return state == null ? message("many.other_refunds") : warning(state, externalMoney);
     }
 
-    private static String otherRefundsWarning(ReviewState reviewState) {
-        return reviewState.otherMoney().equals(OtherMoney.NONE) ? "" : message("many.other_refunds");
+    /** A row that lists its external money needs no general warning about it. */
+    private static String warning(ReviewState state, List<String> externalMoney) {
+        if (state.disputed()) {
+            return message("many.disputed");
+        }
+        return externalMoney.isEmpty() && !state.otherMoney().equals(OtherMoney.NONE) ? message("many.other_refunds") : "";
     }
 
     private List<Row> unmatchedReportRows() {
@@ -328,15 +365,13 @@ public final class BulkForms {
         return batch == null ? inboxEntries(cause) : workList.reviewsOfBatch(batch, cause, MAX_ROWS);
     }
 
-    private static Row row(String value, OpenReview item, String detail, String warning, CurrentUser user) {
+    private static Row row(String value, OpenReview item, String detail, CurrentUser user) {
         return new Row(
                 value,
                 Labels.itemName(item),
                 user.inboxItemLink(item),
                 detail,
                 new Money(item.amountMinor(), item.currency()),
-                item.since(),
-                warning,
-                "");
+                item.since());
     }
 }

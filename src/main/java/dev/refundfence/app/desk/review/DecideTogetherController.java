@@ -154,7 +154,7 @@ class DecideTogetherController {
             CurrentUser user) {
         return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
                 .addObject("all", !Boolean.FALSE.equals(all) && only.isEmpty())
-                .addObject("withOtherMoney", Boolean.TRUE.equals(all));
+                .addObject("withExternalMoney", Boolean.TRUE.equals(all));
     }
 
     @PostMapping("/desk/many/decide")

@@ -98,7 +98,7 @@ class DeskBatchIT {
 
             // Her page follows by itself.
             awaitText(ann.open(page), "Our balance at Stripe is too low");
-            awaitText(ann, "Provider declines for now");
+            awaitText(ann, "Needs a fix and a resend");
             ann.assertAccessible().picture("batch-paused");
             assertThat(bob.open("/desk").text()).contains("Batch summer-festival.csv is paused");
             unfunded.forEach(key -> scene.stripe.topUp(DeskScene.atStripe(key)));
@@ -106,7 +106,7 @@ class DeskBatchIT {
             bob.press("Report the top-up and go on");
             awaitText(ann, "80 of 81 refunds paid");
 
-            ann.follow("Stop refreshing").follow("Decide together for “Provider declines for now");
+            ann.follow("Stop refreshing").follow("Decide together for “Needs a fix and a resend");
             assertThat(DeskScene.decide(ann, "Send it again", "Decide the selected"))
                     .contains("1 of 1 saved");
             bob.open(scene.page("refund", declined)).press("Approve: ").follow("Batch " + page.replaceAll("\\D", ""));

@@ -80,13 +80,26 @@ class RefundDialogTest {
     }
 
     @Test
-    void the_desk_cancels_no_refund_of_a_shop() {
-        Page made = dialog(payment, "0.90").send(PATH, "reason", "ticket 7");
-        String shopsKey = desk.store.rows.job(desk.store.accepted(payment)).getOperationKey();
-        long left = left();
+    void external_money_on_the_page_counts_as_seen() {
+        new ReviewFixture(desk.store).outside(payment, 3_000, true);
+        long shops = desk.store.accepted(payment);
+        Page dialog = dialog(payment, "5");
+        assertThat(dialog.text())
+                .contains("€30.00 of this payment was given back", "has other refunds", "Money that left")
+                .contains(desk.key(shops).operationKey().value());
 
-        assertThat(made.send(CANCEL, "key", shopsKey).text()).contains("The refund was not cancelled");
-        assertThat(left()).isEqualTo(left);
+        Page made = dialog.send(PATH, "reason", "ticket 7");
+
+        assertThat(made.text()).contains(WAITS).doesNotContain("Possibly paid already");
+    }
+
+    @Test
+    void external_money_after_the_preview_stops_the_refund() {
+        Page dialog = dialog(payment, "5");
+        new ReviewFixture(desk.store).outside(payment, 3_000, true);
+
+        assertThat(confirm(dialog)).contains("balance has changed meanwhile");
+        assertThat(left()).isEqualTo(7_000);
     }
 
     @Test

@@ -1,5 +1,9 @@
 package dev.refundfence.app.desk.refund;
 
+import dev.refundfence.engine.types.TransitionCause;
+
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
+
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
@@ -68,15 +72,24 @@ class MoneyStatusTest {
 
     @Test
     void after_a_lost_dispute_no_payment_is_invited() {
-        SampleRefund lost = failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500);
+        SampleRefund lost = paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500);
         SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
-        assertThat(lost.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.probably");
-        assertThat(partly.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.possibly");
-        assertThat(lost.summary().nextStep())
-                .isEqualTo(partly.summary().nextStep())
-                .contains("Pay nothing more");
+        assertThat(lost.summary().where()).contains("your bank has taken back the whole payment");
+        assertThat(lost.summary().nextStep()).contains("No action is needed");
+        assertThat(partly.summary().nextStep()).contains("Pay nothing more");
+    }
+
+    @Test
+    void small_external_money_does_not_put_a_refund_in_doubt() {
+        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
+        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status()).isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
+    }
+
+    @Test
+    void unapproved_decision_is_not_called_a_transfer() {
+        assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
     @Test

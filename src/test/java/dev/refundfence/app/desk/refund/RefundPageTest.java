@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk.refund;
 
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
+
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
@@ -114,6 +116,12 @@ class RefundPageTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void review_shows_its_details(ReviewReason reason) {
+        assertThat(text(typical(reason), Language.ENGLISH)).contains("The details of the review");
+    }
+
     private static Map<String, SampleRefund> refunds() {
         Map<String, SampleRefund> all = new LinkedHashMap<>();
         for (RefundState state : RefundState.values()) {
@@ -147,10 +155,11 @@ class RefundPageTest {
         all.put("provider paused", ready().with(it -> it.isPaused = true));
         all.put("batch cancelled", ready().with(it -> it.batchState = BatchState.CANCELLED));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
-        all.put("transferred", failed("paid_another_way"));
-        all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));
+        all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT));
+        all.put("already paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1500));
+ all.put("partly paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1000));
         all.put("unknown failure code", failed("a_raw_code"));
-        all.put("charged back", failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500));
+        all.put("charged back", paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
         return all;
     }
@@ -165,7 +174,7 @@ class RefundPageTest {
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
             case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
-            case DECISION_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
+            
             default -> refund;
         };
     }

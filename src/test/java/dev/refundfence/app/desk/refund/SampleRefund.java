@@ -1,5 +1,7 @@
 package dev.refundfence.app.desk.refund;
 
+import dev.refundfence.engine.books.rules.DuplicateRule;
+
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -53,7 +55,7 @@ final class SampleRefund {
     private final List<Observation> evidence = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
     private final List<OutflowEntry> outflows = new ArrayList<>();
-    private final List<OutflowEntry> suspects = new ArrayList<>();
+    private final List<OutflowEntry> external = new ArrayList<>();
     private final List<ReviewState.StoredCase> cases = new ArrayList<>();
     private String providerRefundId;
     private String reviewReason;
@@ -84,6 +86,12 @@ final class SampleRefund {
         return new SampleRefund(RefundState.FAILED)
                 .with(refund -> refund.failureCode = code)
                 .after(TransitionCause.FAILED, code);
+    }
+
+    static SampleRefund paidAnotherWay(TransitionCause how) {
+        return new SampleRefund(RefundState.PAID_ANOTHER_WAY)
+                .with(refund -> refund.failureCode = how.word())
+                .after(how, null);
     }
 
     SampleRefund with(Consumer<SampleRefund> change) {
@@ -122,7 +130,7 @@ final class SampleRefund {
     }
 
     SampleRefund withOtherMoney(OutflowKind kind, long minor) {
-        suspects.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
+        external.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
         return this;
     }
 
@@ -155,7 +163,7 @@ final class SampleRefund {
                 state.word(),
                 "send",
                 claims.size(),
-                state.isClosed() ? null : "a_raw_code",
+                state.isClosed() ? null : reviewReason == null ? "a_raw_code" : "the details of the review",
                 reviewReason,
                 failureCode,
                 PROVIDER_KEY,
@@ -177,15 +185,19 @@ final class SampleRefund {
                 hold == null ? null : hold.word(),
                 stopReason == null ? null : stopReason.word(),
                 null);
+        long externalMinor = external.stream().mapToLong(OutflowEntry::countedMinor).sum();
         var standing = new ReviewState(
                 "v",
                 List.of(),
                 outflows,
                 new ReviewState.ExternalMoney(
-                        suspects,
+                        external,
                         List.of(),
-                        suspects.stream().mapToLong(OutflowEntry::countedMinor).sum(),
+                        externalMinor,
                         0),
+                DuplicateRule.isPossibleDuplicate(externalMinor, 1500, 50),
+                Math.max(0, 1500 - externalMinor),
+                false,
                 OtherMoney.NONE,
                 isDisputed,
                 List.of(),

@@ -25,6 +25,7 @@ class DecisionPagesTest {
     private static final String DECIDE = "/desk/decide";
     private static final String CORRECT = "/desk/payment/decide";
     private static final String APPROVE = "/desk/approve";
+    private static final String CANCEL = "/desk/refund/cancel";
     private static final String APPLIED = "approved and applied";
     private static final String TRANSFER = "Record a payment by another way";
 
@@ -63,25 +64,84 @@ class DecisionPagesTest {
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("At least as much has left this payment", "Not confirmed, but counts")
+                .contains("Possibly paid already",  "Not confirmed, but counts")
                 .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
     }
 
     @Test
-    void two_people_say_which_other_money_has_paid_a_refund() {
+    void two_people_answer_already_paid() {
         long refund = desk.failed();
         desk.dispute(refund, Dispute.Status.LOST);
         Page form = ann.open(desk.page("refund", refund));
         assertThat(form.offered()).containsExactly("already_paid", "both_owed");
-        assertThat(form.decide(DECIDE, "already_paid").text()).contains("Nothing was saved. Choose from the list");
+        assertThat(form.text()).doesNotContain("less than this refund");
 
-        form.decide(DECIDE, "already_paid", "already_paid", option(form, "Lost dispute"));
+        form.decide(DECIDE, "already_paid");
 
         Page proposal = bob.open(desk.page("refund", refund));
-        assertThat(proposal.text())
-                .contains("It names €15.00 · Lost dispute dp-" + refund, "At least as much has left");
-        assertThat(proposal.send(APPROVE).text()).contains(APPLIED, "other money from the same payment has paid it");
+        assertThat(proposal.text()).contains("€15.00 of this payment has already gone back", "Lost dispute dp-" + refund);
+        assertThat(proposal.send(APPROVE).text())
+                .contains(APPLIED, "other money from the same payment has paid it", "Ended, because other money")
+                .doesNotContain("Refund the difference");
+        String key = desk.key(refund).operationKey().value();
+        assertThat(ann.open("/desk/find?state=paid_another_way&sums=all").text())
+                .contains(key + " " + desk.payment(refund) + " €15.00 Paid another way")
+                .containsPattern("in all Paid another way €");
+        assertThat(ann.open("/desk/find?state=failed").text()).doesNotContain(key + " ");
+    }
+
+    @Test
+    void already_paid_with_less_money_offers_the_difference() {
+        long refund = store.accepted();
+        // The shop's own other refund pays nothing of this one.
+        store.accepted(desk.payment(refund));
+        stopByDashboardRefunds(refund, 1_010);
+        String page = desk.page("refund", refund);
+        assertThat(ann.open(page).text()).contains("The other money is €4.90 less than this refund");
+        ann.open(page).decide(DECIDE, "already_paid");
+        assertThat(bob.open(page).text()).contains("The other money is €4.90 less than this refund");
+
+        Page ended = bob.open(page).send(APPROVE);
+
+        assertThat(ended.text()).contains("Partly paid another way", "€4.90 is missing");
+        Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
+        assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
+        ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key=" + form.valueStartingWith("desk-"))
+                .send("/desk/payment/refund", "reason", "shipping");
+        assertThat(ann.open(page).text()).contains("€15.00 Paid another way").doesNotContain("is missing");
+    }
+
+    @Test
+    void shops_second_refund_is_not_called_a_duplicate() {
+        long second = store.accepted(desk.payment(store.closedAsSucceeded().jobId()));
+
+        assertThat(ann.open(desk.page("refund", second)).text()).contains("€15.00 Waiting to be sent");
+    }
+
+    @Test
+    void reviewer_cancels_a_shops_held_refund() {
+        long refund = store.accepted();
+        desk.dispute(refund, Dispute.Status.OPEN);
+        String page = desk.page("refund", refund);
+        assertThat(desk.as("vera").open(page).text()).doesNotContain("Cancel this refund");
+        assertThat(ann.open(page).text()).contains("Held while the payment is disputed", "This cannot be undone");
+
+        assertThat(ann.open(page).send(CANCEL).text())
+                .contains("The refund is cancelled", "Cancelled by ann")
+                .doesNotContain("Cancel this refund");
+    }
+
+    @Test
+    void review_can_be_cancelled_only_if_nothing_was_paid() {
+        long unsent = stopByDashboardRefunds(store.accepted(), 1_500);
+        long unanswered = store.inReview().jobId();
+
+        assertThat(ann.open(desk.page("refund", unsent)).send(CANCEL).text()).contains("The refund is cancelled");
+        Page page = ann.open(desk.page("refund", unanswered));
+        assertThat(page.text()).doesNotContain("Cancel this refund");
+        assertThat(page.send(CANCEL, "caller", "shop", "key", desk.key(unanswered).operationKey().value()).text())
+                .contains("The refund was not cancelled", "In review, outcome unknown");
     }
 
     @Test
@@ -112,7 +172,7 @@ class DecisionPagesTest {
         assertThat(again.text())
                 .contains(
                         "What changed",
-                        "perhaps for the same thing: "
+                        "Open refund "
                                 + desk.key(later).operationKey().value());
         assertThat(again.offered()).containsExactly("both_owed");
         assertThat(again.select("[name=evidence]").eachAttr("value")).containsExactly("ticket 7");
@@ -206,6 +266,8 @@ class DecisionPagesTest {
         Page list = ann.open("/desk/many?cause=outcome_unknown");
         assertThat(list.offered()).containsExactly("send_again", "confirm_nothing_moved", "look_up_again");
 
+        assertThat(list.text()).contains("Nobody knows");
+
         String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
                         .text())
@@ -213,46 +275,36 @@ class DecisionPagesTest {
 
         Page proposals = bob.open("/desk/many?cause=proposed");
         String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
-        assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
-                .contains(key + " Applied. Failed");
+        assertThat(ticked(proposals)).as("the provider may have paid it").doesNotContain(proposal);
+assertThat(proposals.send("/desk/many/approve", "selected", proposal).text()).contains(key + " Applied. Failed");
     }
 
     @Test
-    void both_are_owed_is_decided_together_if_each_row_shows_all_the_other_money() {
-        long plain = stoppedByDashboardRefunds(1);
-        long crowded = stoppedByDashboardRefunds(2);
-        assertThat(ann.open(desk.page("refund", plain)).offered()).startsWith("already_paid", "both_owed");
+    void both_owed_is_decided_in_bulk() {
+        long refund = stopByDashboardRefunds(store.accepted(), 700, 800);
+        assertThat(ann.open(desk.page("refund", refund)).offered()).startsWith("already_paid", "both_owed");
         Page list = ann.open("/desk/many?cause=possible_duplicate");
-        String row =
-                list.valueStartingWith("shop/" + desk.key(plain).operationKey().value() + "/");
-        String crowdedRow = list.valueStartingWith(
-                "shop/" + desk.key(crowded).operationKey().value() + "/");
+        String row = list.valueStartingWith("shop/" + desk.key(refund).operationKey().value() + "/");
+        String[] externalMoney = {"€15.00 of this payment has already gone back", "€8.00 · Refund", "€7.00 · Refund"};
 
         assertThat(list.offered()).startsWith("both_owed");
-        assertThat(list.text()).contains("Other money: €15.00", "For “Other money has paid it: end it”, open");
-        assertThat(ticked(list)).doesNotContain(row, crowdedRow);
-        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true")))
-                .contains(row)
-                .doesNotContain(crowdedRow);
-        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", crowdedRow)
-                        .text())
-                .contains("0 of 1 saved", "cannot be decided together");
-        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row)
-                        .text())
+        assertThat(list.text()).contains(externalMoney).contains("For “Already paid”, open");
+        assertThat(ticked(list)).doesNotContain(row);
+        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true"))).contains(row);
+        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row).text())
                 .contains("Waits for a second person");
 
         Page proposals = bob.open("/desk/many?cause=proposed");
-        String proposal = proposals.valueStartingWith(store.standing(plain).proposal() + "/");
-        assertThat(proposals.text()).contains("Other money: €15.00");
+        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
+        assertThat(proposals.text()).contains(externalMoney);
         assertThat(ticked(proposals)).doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains("Applied. On its way");
     }
 
-    private long stoppedByDashboardRefunds(int count) {
-        long refund = store.accepted();
-        for (int i = 0; i < count; i++) {
-            new ReviewFixture(store).outside(desk.payment(refund), 1_500, true);
+    private long stopByDashboardRefunds(long refund, long... amounts) {
+        for (long minor : amounts) {
+            new ReviewFixture(store).outside(desk.payment(refund), minor, true);
         }
         Fence fence = store.claimed(refund);
         store.begin(fence, NextAction.SEND);

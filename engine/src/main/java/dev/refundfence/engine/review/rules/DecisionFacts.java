@@ -1,5 +1,7 @@
 package dev.refundfence.engine.review.rules;
 
+import dev.refundfence.refund.RefundState;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.DuplicateRule;
@@ -150,6 +152,15 @@ public record DecisionFacts(
                 payout.seenMinor());
     }
 
+    /** For example, 4.90 for a refund of 34.90 after a dashboard refund of 30.00. Money that was seen was for something else. */
+    private long shortfallMinor() {
+        // The answer already_paid marks all external money as seen.
+        long coveredMinor = refund().state() == RefundState.PAID_ANOTHER_WAY
+                ? externalMoney().minor()
+                : books.duplicateRule().unseenMinor(refund());
+        return Math.clamp(refund().amountMinor() - coveredMinor, 0, refund().amountMinor());
+    }
+
     /** Null unless the payment has an outflow with this id. */
     public @Nullable Outflow outflow(@Nullable Long id) {
         return books.outflows().stream()
@@ -290,6 +301,9 @@ public record DecisionFacts(
                 choices,
                 outflowsOfSubject().stream().map(books::entry).toList(),
                 externalMoneyOfNextPayout(),
+                job != null && books.duplicateRule().isPossibleDuplicate(refund()),
+                job == null ? 0 : shortfallMinor(),
+                job != null && job.canCancel(),
                 otherMoney(),
                 disputed(),
                 disputes.open(),

@@ -19,6 +19,7 @@ public record RefundUnderReview(
         long attempt,
         Money amount,
         boolean cancelRequested,
+        boolean canCancel,
         @Nullable ReviewReason reviewReason,
         @Nullable ReviewReason reviewReasonOfLastRefusal,
         @Nullable String sentRequest,

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param choices the resolutions that apply, the safest first
  * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
  * @param external the money that may already have paid the refund; empty if this is about a payment
+ * @param possibleDuplicate whether the duplicate rule would stop a send of the refund
+ * @param shortfallMinor how much of the refund the external money does not cover, and {@code already_paid} therefore leaves unpaid
+ * @param canCancel whether a cancel of the refund would succeed now
  * @param otherMoney what else was or may be given back from the refund's payment; {@link OtherMoney#NONE} if this is about a payment
  * @param cases the questions for operators about the refund's money or, for a payment, all of its questions
  * @param proposal the id of the decision that a second operator can approve now; null if there is none
@@ -26,6 +29,9 @@ public record ReviewState(
         List<Choice> choices,
         List<PaymentBooks.OutflowEntry> outflows,
         ExternalMoney external,
+        boolean possibleDuplicate,
+        long shortfallMinor,
+        boolean canCancel,
         OtherMoney otherMoney,
         boolean disputed,
         List<OpenDispute> openDisputes,
