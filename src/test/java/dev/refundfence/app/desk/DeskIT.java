@@ -209,13 +209,25 @@ class DeskIT {
         scene.shop.awaitState("jacket", "manual_review");
         String page = scene.page("refund", "jacket");
         ann.open("/desk/many?cause=possible_duplicate").assertAccessible();
-        assertThat(ann.open(page).unfold("Cancel this refund").choose("Already paid").assertAccessible().text())
+        assertThat(ann.open(page)
+                        .unfold("Cancel this refund")
+                        .choose("Already paid")
+                        .assertAccessible()
+                        .text())
                 .contains("€30.00 of this payment has already gone back", "€4.90 less than this refund");
         decide(ann, "Already paid", SAVE);
         bob.open(page).press("Approve: close €34.90");
 
-        ann.open(page).assertAccessible().follow("Refund the difference").press("Refund this payment").assertAccessible();
-        String key = ann.type("Reason", "shipping").press("Ask for approval").page.url().replaceAll(".*key=", "");
+        ann.open(page)
+                .assertAccessible()
+                .follow("Refund the difference")
+                .press("Refund this payment")
+                .assertAccessible();
+        String key = ann.type("Reason", "shipping")
+                .press("Ask for approval")
+                .page
+                .url()
+                .replaceAll(".*key=", "");
         bob.open(scene.page("approval", key)).press("Approve and send €4.90");
 
         scene.shop.awaitState(key, "succeeded");

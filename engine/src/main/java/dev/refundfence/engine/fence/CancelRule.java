@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import java.util.List;
-
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 
 import dev.refundfence.core.NextAction;
@@ -9,6 +7,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
+import java.util.List;
 
 /**
  * Callers, operators and batches can cancel any refund that cannot have been paid. After a data loss, we may be wrong about that. The

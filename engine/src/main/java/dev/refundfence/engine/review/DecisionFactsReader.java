@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
 
-import dev.refundfence.engine.fence.CancelRule;
-
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -18,6 +16,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;

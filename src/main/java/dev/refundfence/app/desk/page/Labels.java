@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk.page;
 
-import dev.refundfence.engine.review.rules.ReviewState.ExternalMoney;
-
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.core.Money;
@@ -13,6 +11,7 @@ import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.ReviewState.ExternalMoney;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
@@ -58,7 +57,7 @@ public final class Labels {
 
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
-        
+
         if (refund.state().equals("ready") && refund.nextRunAt() == null) {
             return "held";
         }
@@ -71,7 +70,7 @@ public final class Labels {
             case "proposed", "held_approval" -> "approve";
             case "returned", "unpaid" -> "contact";
             case "paid_twice", "booking_differs", "not_paid_after_all", "exceeds_captured", "hint_unproven" -> "check";
-            
+
             case "held_disputed" -> "held";
             case "insufficient_balance" -> "top_up";
             case "seller_balance_low", "seller_disconnected" -> "ask_seller";
@@ -111,7 +110,9 @@ public final class Labels {
         }
         long seenMinor = Math.min(external.seenMinor(), external.minor());
         return Messages.joinSentences(
-                message(external.openRefunds().isEmpty() ? "external.left" : "external.left_or_reserved", user.money(external.minor(), currency)),
+                message(
+                        external.openRefunds().isEmpty() ? "external.left" : "external.left_or_reserved",
+                        user.money(external.minor(), currency)),
                 seenMinor == 0 ? "" : message("external.seen", user.money(seenMinor, currency)));
     }
 

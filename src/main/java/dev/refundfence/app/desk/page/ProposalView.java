@@ -10,7 +10,6 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

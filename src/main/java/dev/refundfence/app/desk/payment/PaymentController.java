@@ -89,11 +89,15 @@ class PaymentController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView show(
-            @RequestParam String caller, @RequestParam String id, @RequestParam(defaultValue = "") String after, @RequestParam @Nullable Long suggest) {
+            @RequestParam String caller,
+            @RequestParam String id,
+            @RequestParam(defaultValue = "") String after,
+            @RequestParam @Nullable Long suggest) {
         return page(
                 paymentSubject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
-                DecisionForm.EMPTY, suggest);
+                DecisionForm.EMPTY,
+                suggest);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -119,7 +123,8 @@ class PaymentController {
         }
     }
 
-    private ModelAndView page(Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor) {
+    private ModelAndView page(
+            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
@@ -151,8 +156,12 @@ class PaymentController {
                 .addObject(
                         "disputedMinor",
                         disputedMinor(reviewState, details.stored().payment().captured()))
-                .addObject("refundForm", RefundForm.of(
-Objects.requireNonNullElse(suggestedMinor, details.stored().refundableMinor()), details.stored().payment().captured().currency()))
+                .addObject(
+                        "refundForm",
+                        RefundForm.of(
+                                Objects.requireNonNullElse(
+                                        suggestedMinor, details.stored().refundableMinor()),
+                                details.stored().payment().captured().currency()))
                 .addObject("aloneUpTo", resolutions.aloneUpToMinor(payment))
                 .addObject(
                         "hasRefundInReview",

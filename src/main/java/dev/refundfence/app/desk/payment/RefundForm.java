@@ -2,7 +2,6 @@ package dev.refundfence.app.desk.payment;
 
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.core.Money;
-import dev.refundfence.engine.books.Payments.StoredPayment;
 import java.math.BigDecimal;
 import java.util.UUID;
 import java.util.regex.Pattern;

@@ -112,8 +112,7 @@ public record DecisionForm(
             case CLOSE_DISPUTE -> lost.isEmpty() ? null : AmountField.parseMinor(lost, paymentCurrency);
             default -> null;
         };
-        boolean namesOutflow =  chosen == Resolution.CONFIRM_OUTFLOW
-                || chosen == Resolution.DISMISS_OUTFLOW;
+        boolean namesOutflow = chosen == Resolution.CONFIRM_OUTFLOW || chosen == Resolution.DISMISS_OUTFLOW;
         return new ResolutionBody(
                 resolution,
                 version,

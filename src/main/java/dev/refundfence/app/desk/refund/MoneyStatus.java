@@ -6,7 +6,6 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.TransitionCause;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 
 /**
@@ -40,7 +39,7 @@ public enum MoneyStatus implements LowerCaseEnum {
     // This refund has not paid the customer, but a dispute, a transfer or another refund may have.
     DISPUTED("warn", "next.dispute"),
     ENDED_AND_DISPUTED("warn", "next.dispute_then_ask"),
-    
+
     MAYBE_PAID_OTHERWISE("warn", "next.check_other_money"),
     TRANSFER_UNCONFIRMED("warn", "advice.transfer_unapproved"),
 
@@ -69,7 +68,7 @@ public enum MoneyStatus implements LowerCaseEnum {
 
     /** Whether the headline itself warns that the customer may have the money from elsewhere. */
     public boolean warnsOfOtherMoney() {
-        return this == MAYBE_PAID_OTHERWISE || this == MAYBE_PAID_TWICE ;
+        return this == MAYBE_PAID_OTHERWISE || this == MAYBE_PAID_TWICE;
     }
 
     static MoneyStatus of(RefundViewModel view) {
@@ -120,7 +119,7 @@ public enum MoneyStatus implements LowerCaseEnum {
         if (view.hasCompletedProviderPayout()) {
             return REPORTED_PAID;
         }
-        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER) ) {
+        if (view.hasUnreversedOutflow(OutflowKind.TRANSFER)) {
             return TRANSFER_UNCONFIRMED;
         }
         // Our balance at the provider is too low, so it has refused or queued the refund. Either way it is unpaid.

@@ -15,7 +15,6 @@ import dev.refundfence.engine.report.RefundDetails.Observation;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
@@ -117,7 +116,6 @@ public record RefundViewModel(
                 && WaitsFor.followUps().stream().map(WaitsFor::word).toList().contains(inboxItem.reason());
     }
 
-
     public boolean waitsForTopUp() {
         return inboxItem != null
                 && List.of(WorkList.LOW_BALANCE, WorkList.SELLER_BALANCE_LOW).contains(inboxItem.reason());
@@ -140,7 +138,8 @@ public record RefundViewModel(
     }
 
     public boolean hasExternalMoney() {
-        return !standing.external().outflows().isEmpty() || !standing.external().openRefunds().isEmpty();
+        return !standing.external().outflows().isEmpty()
+                || !standing.external().openRefunds().isEmpty();
     }
 
     /**
@@ -148,13 +147,15 @@ public record RefundViewModel(
      * a refund of 150.00.
      */
     boolean mayBePaidByExternalMoney() {
-        boolean stopsManualPayout = standing.choices().stream().anyMatch(choice -> choice.resolution() == Resolution.BOTH_OWED)
-                || standing.external().outflows().stream().anyMatch(entry -> !entry.outflow().isConfirmed());
+        boolean stopsManualPayout =
+                standing.choices().stream().anyMatch(choice -> choice.resolution() == Resolution.BOTH_OWED)
+                        || standing.external().outflows().stream()
+                                .anyMatch(entry -> !entry.outflow().isConfirmed());
         return standing.possibleDuplicate()
-                || isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.EXCEEDS_REFUNDABLE, ReviewReason.REFUSAL_UNCLEAR)
+                || isInReviewFor(
+                        ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.EXCEEDS_REFUNDABLE, ReviewReason.REFUSAL_UNCLEAR)
                 || (isUnpaid() && stopsManualPayout);
     }
-
 
     /**
      * The message key of the strongest sign that the customer may already have the money, such as a dispute or a refund
@@ -206,7 +207,7 @@ public record RefundViewModel(
 
     /** Whether the next step is taken on the payment's page. */
     public boolean continuesOnPaymentPage() {
-        return waitsForCase() || awaitsConfirmationOfOtherMoney() ;
+        return waitsForCase() || awaitsConfirmationOfOtherMoney();
     }
 
     private boolean isTransferAwaitingApproval(OutflowEntry own) {
@@ -228,8 +229,6 @@ public record RefundViewModel(
     public boolean isAlreadyPaid() {
         return TransitionCause.ALREADY_PAID.word().equals(refund().failureCode());
     }
-
-
 
     /** Whether the refund is in the inbox because of an open question about its money, which is decided on the payment's page. */
     private boolean waitsForCase() {

@@ -1,7 +1,5 @@
 package dev.refundfence.app.desk.refund;
 
-import dev.refundfence.engine.types.OutflowKind;
-
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
@@ -16,6 +14,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.RefundDetails.Transition;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.TransitionCause;
@@ -89,8 +88,8 @@ public final class Timeline {
         }
         others.stream().filter(other -> other.at().isAfter(refund.createdAt())).forEach(timeline.events::add);
         reviewState.external().outflows().stream()
-.filter(entry -> entry.operationKey() == null || entry.outflow().kind() != OutflowKind.REFUND)
-.forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
+                .filter(entry -> entry.operationKey() == null || entry.outflow().kind() != OutflowKind.REFUND)
+                .forEach(entry -> timeline.addOtherPayoutIfAfterRequest(entry.outflow()));
         timeline.events.addAll(decisions(details.resolutions()));
 
         details.transitions().forEach(timeline::addTransition);
@@ -113,7 +112,7 @@ public final class Timeline {
                 String state = switch (other.state()) {
                     case "succeeded" -> message("timeline.other_refunded");
                     case "ready", "running", "manual_review" -> message("timeline.other_open");
- default -> message("timeline.other_in_doubt");
+                    default -> message("timeline.other_in_doubt");
                 };
                 timeline.add(
                         other.createdAt(),

@@ -1,23 +1,18 @@
 package dev.refundfence.app.desk.review;
 
-import dev.refundfence.core.RefundKey;
-
-import dev.refundfence.engine.report.RefundDetails.Refund;
-
-import dev.refundfence.app.desk.refund.RefundViewModels;
-
-import java.util.Comparator;
-
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundChoices;
+import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
+import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
@@ -26,7 +21,6 @@ import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.ReviewState.Choice;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.http.ProblemException;
@@ -35,6 +29,7 @@ import dev.refundfence.provider.ReviewReason;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -76,7 +71,12 @@ public final class BulkForms {
     private final UndeliveredEvents events;
     private final RefundViewModels views;
 
-    BulkForms(WorkList workList, ReviewService service, Reviews reviews, UndeliveredEvents events, RefundViewModels views) {
+    BulkForms(
+            WorkList workList,
+            ReviewService service,
+            Reviews reviews,
+            UndeliveredEvents events,
+            RefundViewModels views) {
         this.views = views;
         this.service = service;
         this.workList = workList;
@@ -148,8 +148,8 @@ public final class BulkForms {
             @Nullable Money amount,
             Instant since,
             String warning,
- String english,
- List<String> externalMoney) {
+            String english,
+            List<String> externalMoney) {
 
         public Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
             this(value, name, link, detail, amount, since, "", "", List.of());
@@ -162,7 +162,15 @@ public final class BulkForms {
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int estimatedHtmlBytes() {
             return 600
-                    + HtmlUtils.htmlEscape(value + name + name + link + detail + english + String.join("<p></p>", externalMoney), "UTF-8")
+                    + HtmlUtils.htmlEscape(
+                                    value
+                                            + name
+                                            + name
+                                            + link
+                                            + detail
+                                            + english
+                                            + String.join("<p></p>", externalMoney),
+                                    "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
         }
@@ -195,8 +203,7 @@ public final class BulkForms {
 
     private List<Row> followUpRows(String cause, CurrentUser user) {
         return inboxEntries(cause).stream()
-                .map(item ->
-                        row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), user))
+                .map(item -> row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), user))
                 .toList();
     }
 
@@ -214,8 +221,7 @@ public final class BulkForms {
 
     // Only refunds in manual review are decided together; questions about a payment's money are decided on its page.
     private static boolean canBeDecidedInBulk(String cause) {
-        return  Stream.of(ReviewReason.values())
-                        .anyMatch(reason -> reason.word().equals(cause));
+        return Stream.of(ReviewReason.values()).anyMatch(reason -> reason.word().equals(cause));
     }
 
     private BulkForm decisionForm(String cause, @Nullable Long batch, CurrentUser user) {
@@ -274,7 +280,8 @@ public final class BulkForms {
         }
         List<String> parts = Stream.concat(
                         external.outflows().stream()
-                                .sorted(Comparator.comparingLong(OutflowEntry::countedMinor).reversed())
+                                .sorted(Comparator.comparingLong(OutflowEntry::countedMinor)
+                                        .reversed())
                                 .map(entry -> Labels.outflow(entry.outflow(), user)),
                         external.openRefunds().stream().map(key -> message("external.open_refund", key)))
                 .toList();
@@ -318,10 +325,10 @@ public final class BulkForms {
                     proposal.reason(),
                     proposal.evidence());
             ReviewState state = reviewStates.get(item.subject());
-            List<String> external = state != null && resolution == Resolution.BOTH_OWED
-                    ? externalMoney(item, state, user)
-                    : List.of();
-            String warning = needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, external);
+            List<String> external =
+                    state != null && resolution == Resolution.BOTH_OWED ? externalMoney(item, state, user) : List.of();
+            String warning =
+                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, external);
             rows.add(row(value, item, detail, user).withFacts(warning, "", external));
         }
         return rows;
@@ -329,7 +336,8 @@ public final class BulkForms {
 
     private static String approverWarning(
             OpenReview item, Resolution resolution, @Nullable ReviewState state, List<String> externalMoney) {
-        if (resolution == Resolution.CONFIRM_NOTHING_MOVED && CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID.contains(item.reason())) {
+        if (resolution == Resolution.CONFIRM_NOTHING_MOVED
+                && CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID.contains(item.reason())) {
             return message("many.may_be_paid");
         }
         return state == null ? message("many.other_refunds") : warning(state, externalMoney);
@@ -340,7 +348,9 @@ public final class BulkForms {
         if (state.disputed()) {
             return message("many.disputed");
         }
-        return externalMoney.isEmpty() && !state.otherMoney().equals(OtherMoney.NONE) ? message("many.other_refunds") : "";
+        return externalMoney.isEmpty() && !state.otherMoney().equals(OtherMoney.NONE)
+                ? message("many.other_refunds")
+                : "";
     }
 
     private List<Row> unmatchedReportRows() {

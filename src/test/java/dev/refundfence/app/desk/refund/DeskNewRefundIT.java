@@ -119,19 +119,19 @@ class DeskNewRefundIT {
     }
 
     @Test
-    void approver_is_told_of_a_refund_of_the_same_amount_however_late_or_buried_it_is() {
+    void approver_sees_other_refunds() {
         shop.capture("order-8002", 10_000, "EUR");
         String waiting = "/desk?cause=held_approval";
         String approval = "/desk/approval?caller=gallery&key=" + ask("order-8002", "40", "0001 \u202E");
-        assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("same amount");
+        assertThat(bob.open(approval).text()).contains("0001 \uFFFD").doesNotContain("has other refunds");
 
         shop.refunds().request(new NewRefund("by-the-shop", "order-8002", new Money(4_000, "EUR")));
         assertThat(bob.press("Approve and send").text())
                 .contains("was not approved: look again", "beside 40.00 EUR in other refunds");
 
         IntStream.range(0, 10).forEach(i -> ask("order-8002", "0.01", "padding"));
-        assertThat(bob.open(approval).text()).contains("another refund of the same amount", "by-the-shop");
-        assertThat(bob.open(waiting).text()).contains("€40.00 Same as another refund");
+        assertThat(bob.open(approval).text()).contains("has other refunds", "by-the-shop");
+        assertThat(bob.open(waiting).text()).contains("€40.00 €40.10 in other refunds");
         assertThat(bob.page.locator("[name=listed][value^='gallery/']").count())
                 .as("in “Approve all”")
                 .isZero();

@@ -1,12 +1,9 @@
 package dev.refundfence.app.desk.refund;
 
-import dev.refundfence.engine.types.TransitionCause;
-
-import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
-
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
@@ -14,6 +11,7 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -84,7 +82,8 @@ class MoneyStatusTest {
     @Test
     void small_external_money_does_not_put_a_refund_in_doubt() {
         assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
-        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status()).isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
+        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
+                .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
     }
 
     @Test

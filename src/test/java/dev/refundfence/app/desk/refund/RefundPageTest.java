@@ -1,10 +1,9 @@
 package dev.refundfence.app.desk.refund;
 
-import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
-
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.page.CurrentUser;
@@ -157,7 +156,7 @@ class RefundPageTest {
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
         all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT));
         all.put("already paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1500));
- all.put("partly paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1000));
+        all.put("partly paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1000));
         all.put("unknown failure code", failed("a_raw_code"));
         all.put("charged back", paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
@@ -174,7 +173,7 @@ class RefundPageTest {
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
             case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
-            
+
             default -> refund;
         };
     }

@@ -1,9 +1,8 @@
 package dev.refundfence.app.desk.refund;
 
-import dev.refundfence.engine.books.rules.DuplicateRule;
-
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
@@ -185,16 +184,13 @@ final class SampleRefund {
                 hold == null ? null : hold.word(),
                 stopReason == null ? null : stopReason.word(),
                 null);
-        long externalMinor = external.stream().mapToLong(OutflowEntry::countedMinor).sum();
+        long externalMinor =
+                external.stream().mapToLong(OutflowEntry::countedMinor).sum();
         var standing = new ReviewState(
                 "v",
                 List.of(),
                 outflows,
-                new ReviewState.ExternalMoney(
-                        external,
-                        List.of(),
-                        externalMinor,
-                        0),
+                new ReviewState.ExternalMoney(external, List.of(), externalMinor, 0),
                 DuplicateRule.isPossibleDuplicate(externalMinor, 1500, 50),
                 Math.max(0, 1500 - externalMinor),
                 false,

@@ -64,7 +64,7 @@ class DecisionPagesTest {
                         new PaymentHint(List.of("debit-" + desk.payment(refund)), null));
 
         assertThat(ann.open(desk.page("refund", refund)).text())
-                .contains("Possibly paid already",  "Not confirmed, but counts")
+                .contains("Possibly paid already", "Not confirmed, but counts")
                 .doesNotContain("was not paid, because", TRANSFER, "Ask for a new refund");
         assertThat(ann.open(desk.paymentPage(refund)).text()).contains("Not explained yet €100.00 Left €0.00");
     }
@@ -80,7 +80,8 @@ class DecisionPagesTest {
         form.decide(DECIDE, "already_paid");
 
         Page proposal = bob.open(desk.page("refund", refund));
-        assertThat(proposal.text()).contains("€15.00 of this payment has already gone back", "Lost dispute dp-" + refund);
+        assertThat(proposal.text())
+                .contains("€15.00 of this payment has already gone back", "Lost dispute dp-" + refund);
         assertThat(proposal.send(APPROVE).text())
                 .contains(APPLIED, "other money from the same payment has paid it", "Ended, because other money")
                 .doesNotContain("Refund the difference");
@@ -107,7 +108,8 @@ class DecisionPagesTest {
         assertThat(ended.text()).contains("Partly paid another way", "€4.90 is missing");
         Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
         assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
-        ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key=" + form.valueStartingWith("desk-"))
+        ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key="
+                        + form.valueStartingWith("desk-"))
                 .send("/desk/payment/refund", "reason", "shipping");
         assertThat(ann.open(page).text()).contains("€15.00 Paid another way").doesNotContain("is missing");
     }
@@ -140,7 +142,13 @@ class DecisionPagesTest {
         assertThat(ann.open(desk.page("refund", unsent)).send(CANCEL).text()).contains("The refund is cancelled");
         Page page = ann.open(desk.page("refund", unanswered));
         assertThat(page.text()).doesNotContain("Cancel this refund");
-        assertThat(page.send(CANCEL, "caller", "shop", "key", desk.key(unanswered).operationKey().value()).text())
+        assertThat(page.send(
+                                CANCEL,
+                                "caller",
+                                "shop",
+                                "key",
+                                desk.key(unanswered).operationKey().value())
+                        .text())
                 .contains("The refund was not cancelled", "In review, outcome unknown");
     }
 
@@ -172,8 +180,7 @@ class DecisionPagesTest {
         assertThat(again.text())
                 .contains(
                         "What changed",
-                        "Open refund "
-                                + desk.key(later).operationKey().value());
+                        "Open refund " + desk.key(later).operationKey().value());
         assertThat(again.offered()).containsExactly("both_owed");
         assertThat(again.select("[name=evidence]").eachAttr("value")).containsExactly("ticket 7");
     }
@@ -276,7 +283,8 @@ class DecisionPagesTest {
         Page proposals = bob.open("/desk/many?cause=proposed");
         String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
         assertThat(ticked(proposals)).as("the provider may have paid it").doesNotContain(proposal);
-assertThat(proposals.send("/desk/many/approve", "selected", proposal).text()).contains(key + " Applied. Failed");
+        assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
+                .contains(key + " Applied. Failed");
     }
 
     @Test
@@ -284,14 +292,17 @@ assertThat(proposals.send("/desk/many/approve", "selected", proposal).text()).co
         long refund = stopByDashboardRefunds(store.accepted(), 700, 800);
         assertThat(ann.open(desk.page("refund", refund)).offered()).startsWith("already_paid", "both_owed");
         Page list = ann.open("/desk/many?cause=possible_duplicate");
-        String row = list.valueStartingWith("shop/" + desk.key(refund).operationKey().value() + "/");
+        String row =
+                list.valueStartingWith("shop/" + desk.key(refund).operationKey().value() + "/");
         String[] externalMoney = {"€15.00 of this payment has already gone back", "€8.00 · Refund", "€7.00 · Refund"};
 
         assertThat(list.offered()).startsWith("both_owed");
         assertThat(list.text()).contains(externalMoney).contains("For “Already paid”, open");
         assertThat(ticked(list)).doesNotContain(row);
-        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true"))).contains(row);
-        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row).text())
+        assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true")))
+                .contains(row);
+        assertThat(list.decide("/desk/many/decide", "both_owed", "selected", row)
+                        .text())
                 .contains("Waits for a second person");
 
         Page proposals = bob.open("/desk/many?cause=proposed");

@@ -254,8 +254,7 @@ class InboxTest {
 
     private static void addOneOfEach(String payment, long batch) throws IOException {
         long inBatch = store.inReview().jobId();
-        store.asOwner(
-                "UPDATE refund_jobs SET batch_id = " + batch + " WHERE id = " + inBatch);
+        store.asOwner("UPDATE refund_jobs SET batch_id = " + batch + " WHERE id = " + inBatch);
         store.rows.execute("UPDATE payments SET read_version = 1 WHERE payment_id = '" + desk.payment(inBatch) + "'");
         store.rows.execute(
                 "UPDATE outbox_events SET next_try_at = NULL, dead_at = UTC_TIMESTAMP(6) WHERE dead_at IS NULL");

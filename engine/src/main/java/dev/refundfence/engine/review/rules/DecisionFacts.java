@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review.rules;
 
-import dev.refundfence.refund.RefundState;
-
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.DuplicateRule;
@@ -11,6 +9,7 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
