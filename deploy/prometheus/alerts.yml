@@ -213,13 +213,6 @@ groups:
           summary: "{{ $labels.instance }} keeps coming too late for its own claims"
           runbook: docs/how-to/runbook.md#refundworkerstale
 
-      - alert: RefundKeysExpired
-        expr: sum(increase(refund_key_expired_total[1h])) > 0
-        labels: {severity: ticket}
-        annotations:
-          summary: "Refunds were not sent again because the provider may have forgotten their keys"
-          runbook: docs/how-to/runbook.md#refundkeysexpired
-
       - alert: RefundEventsDead
         expr: max(refund_events_dead) > 0
         labels: {severity: ticket}

@@ -1,5 +1,9 @@
 package dev.refundfence.app.cli;
 
+import org.jspecify.annotations.Nullable;
+
+import picocli.CommandLine.Option;
+
 import static dev.refundfence.app.cli.ApiClient.encode;
 
 import dev.refundfence.app.text.TextTables;
@@ -7,19 +11,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
-/** Cancels a refund through the callers' API. It exists because that request must be signed, which curl cannot do. */
+/** Cancels a refund through the callers' API, whose signature curl cannot compute, or through the operator API. */
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,
-        description = "Cancels a refund that its provider has not taken.")
+        description = "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
 final class Cancel extends PrintingCommand {
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
     private String key;
 
+    @Option(
+            names = "--for-caller",
+            paramLabel = "NAME",
+            description = "Log in as an operator, and cancel this caller's refund. An unknown key is then an error.")
+    private @Nullable String caller;
+
     @Override
     public Integer call() {
-        JsonNode refund = ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null);
-        return print(refund, () -> TextTables.printFields(out(), refund));
+        JsonNode response = caller == null
+                ? ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null)
+                : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", null);
+        return print(response, () -> {
+            if (response.has("refund")) {
+                TextTables.printFields(out(), response.get("refund"));
+            } else {
+                out().println("No refund has the key " + key + " yet. If its request arrives, it is cancelled.");
+            }
+        });
     }
 }

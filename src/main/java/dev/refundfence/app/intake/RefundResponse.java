@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempt How often a worker has claimed it, to send it or to ask the provider about it; 0 before the first claim.
  * @param pendingReason Why it waits.
  * @param reviewReason Why it went to manual review, in which an operator decides.
- * @param failureCode Why it failed. With {@code paid_another_way} the customer has the money, so do not ask again.
+ * @param failureCode Why this request paid nothing. In the state {@code paid_another_way}, it says how the customer got the money:
+ *     {@code already_paid}, {@code manual_payout} or {@code dispute_lost}.
  * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the provider would
  *     answer the old key by replaying the refusal.
  * @param providerRefundId The provider's id of the refund.

@@ -263,15 +263,18 @@ class RefundsController {
     }
 
     /**
-     * Cancels a refund that was never sent, or that waits after its provider has refused it for a dispute, a missing capture or a low
-     * balance. A refund in review can be cancelled too.
+     * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance: that request will be
+     * answered with the state {@code cancelled}, and is never paid.
      */
     @PostMapping("/{operationKey}/cancel")
-    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that its provider has not taken")
-    RefundResponse cancel(Principal caller, @PathVariable String operationKey) {
+    @Operation(operationId = "cancelRefund", summary = "Cancel a refund that cannot have been paid")
+    CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
         return switch (cancellations.cancel(key)) {
-            case CancelAnswer.Cancelled cancelled -> loadResponse(key, false);
+            case CancelAnswer.Cancelled cancelled ->
+                new CancelResponse(operationKey, RefundState.CANCELLED.word(), loadResponse(key, false));
+            case CancelAnswer.CancelledBeforeRequest tombstone ->
+                new CancelResponse(operationKey, RefundState.CANCELLED.word(), null);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
@@ -286,10 +289,18 @@ class RefundsController {
                         busy.retryAfter());
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");
-            case CancelAnswer.CancelledBeforeRequest tombstone -> throw notFound(operationKey);
-            case CancelAnswer.NotFound unknown -> throw notFound(operationKey);
+            case CancelAnswer.NotFound never -> throw new IllegalStateException("an unknown key gets a tombstone");
         };
     }
+
+    /**
+     * A successful cancel. Nothing was or will be paid under this key.
+     *
+     * @param operationKey The idempotency key that is cancelled.
+     * @param state Always {@code cancelled}.
+     * @param refund The cancelled refund. It is absent if no request with this key has arrived. If you expected one, check the key.
+     */
+    record CancelResponse(String operationKey, String state, @Nullable RefundResponse refund) {}
 
     private RefundResponse loadResponse(RefundKey key, boolean replayed) {
         RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");

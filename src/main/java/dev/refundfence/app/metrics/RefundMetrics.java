@@ -42,7 +42,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
-        startAtZero("refund.key.expired");
+        startAtZero("refund.calls.refused", "why", StopReason.REQUEST_INVALID.word());
         startAtZero("refund.admissions.expired");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
         startAtZero("refund.stale.attempts.blocked", "cause", "begin");
@@ -88,18 +88,12 @@ class RefundMetrics implements Consumer<MetricEvent> {
     private void countCallIfRefused(BeginAnswer answer) {
         switch (answer) {
             case BeginAnswer.Begun begun -> {}
-
             case BeginAnswer.AlreadyBegun copy -> increment("refund.calls.refused", "why", "already_begun");
             case BeginAnswer.Superseded stale -> {
                 increment("refund.calls.refused", "why", "superseded");
                 increment("refund.stale.attempts.blocked", "cause", "begin");
             }
-            case BeginAnswer.Refused refused -> {
-                increment("refund.calls.refused", "why", refused.reason().word());
-                if (refused.reason() == StopReason.LOOK_UP_FIRST) {
-                    increment("refund.key.expired");
-                }
-            }
+            case BeginAnswer.Refused refused -> increment("refund.calls.refused", "why", refused.reason().word());
         }
     }
 
@@ -112,10 +106,6 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .serviceLevelObjectives(TIME_TO_CLOSE_BUCKETS)
                     .register(registry)
                     .record(moved.sinceAccepted());
-        } else if (ReviewReason.OUTCOME_UNKNOWN.word().equals(moved.reviewReason())) {
-            // The provider may have forgotten our idempotency key, so the refund went to review and was not resent. No
-            // call was attempted, so countCallIfRefused has not counted this expiry.
-            increment("refund.key.expired");
         }
     }
 

@@ -101,6 +101,12 @@ public enum OperatorProblem implements ProblemCode {
      * happened, and choose another resolution.
      */
     KEY_TOO_OLD(409, "Key too old"),
+    /** The provider may have paid the refund, so it cannot be cancelled. Wait for its outcome, or decide its review. */
+    ALREADY_BEGUN(409, "Refund already begun"),
+    /** The refund has ended, so it cannot be cancelled. Read its state. */
+    ALREADY_CLOSED(409, "Refund already closed"),
+    /** The refund cannot be cancelled now, for example because a worker is processing it. Wait as {@code Retry-After} says, and try again. */
+    IN_PROGRESS(409, "Refund in progress"),
     /**
      * The payment's personal data cannot be erased while something about it is unfinished, such as a refund or a dispute. Finish that, and
      * erase again (see docs/how-to/retention.md).

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedMinor The amount that moved. Only for {@code record_transfer}, for {@code confirm_succeeded} if it is not
  *     the requested one, and for {@code close_dispute} if the dispute was lost.
  * @param movedCurrency Only for {@code confirm_succeeded}: the currency of that amount, if it is not the requested one.
- * @param outflow Only for {@code already_paid}, {@code confirm_outflow} and {@code dismiss_outflow}: the id of the outflow (a refund,
+ * @param outflow Only for {@code confirm_outflow} and {@code dismiss_outflow}: the id of the outflow (a refund,
  *     chargeback or transfer) that is meant.
  * @param caseId Only for {@code accept_difference}: the id of the case (an open question about the payment's money) to close.
  * @param disputeId Only for {@code close_dispute}: the id of one of the {@code open_disputes}.

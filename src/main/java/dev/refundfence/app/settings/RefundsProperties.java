@@ -1,5 +1,9 @@
 package dev.refundfence.app.settings;
 
+import org.hibernate.validator.constraints.Range;
+
+import dev.refundfence.engine.db.Transactions;
+
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.signature.WebhookSecret;
 import jakarta.validation.Valid;
@@ -35,6 +39,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     review that have lost their workflow run are looked for at this interval too.
  * @param retention How long text that may be personal is kept: reasons, metadata, providers' replies, operators' notes
  *     and the lines of uploaded files (see docs/how-to/retention.md). Give all instances the same value.
+ * @param duplicateThresholdPercent A refund needs review while the external money that its requester has not seen is at least this
+ *     percentage of the refund (see docs/explanation/duplicates.md). With 0, any unseen money is enough. Give all instances the same value.
  * @param db the database
  * @param callers the callers that may request refunds, over HTTP or through Temporal, by name
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
@@ -67,6 +73,10 @@ public record RefundsProperties(
         @DurationMin(days = 1, message = RETENTION_RULE)
         @DurationMax(days = 36_500, message = RETENTION_RULE)
         Duration retention,
+
+        @DefaultValue("" + Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT)
+        @Range(min = 0, max = 100, message = "must be 0 to 100, for example 50")
+        int duplicateThresholdPercent,
 
         @DefaultValue @Valid Db db,
         @DefaultValue Map<String, @Valid CallerSettings> callers,

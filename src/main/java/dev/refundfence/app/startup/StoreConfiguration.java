@@ -117,8 +117,8 @@ public class StoreConfiguration {
     }
 
     @Bean
-    Transactions transactions(DataSource dataSource, Consumer<MetricEvent> listener) {
-        return new Transactions(dataSource, listener);
+    Transactions transactions(DataSource dataSource, Consumer<MetricEvent> listener, RefundsProperties properties) {
+        return new Transactions(dataSource, listener, properties.duplicateThresholdPercent());
     }
 
     @Bean

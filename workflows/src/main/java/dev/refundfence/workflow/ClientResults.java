@@ -26,6 +26,7 @@ final class ClientResults {
 
     private static final Map<Class<? extends CancelAnswer>, String> CANCEL_ANSWER_NAMES = Map.of(
             CancelAnswer.Cancelled.class, CancelResult.CANCELLED,
+            
             CancelAnswer.AlreadyBegun.class, CancelResult.ALREADY_BEGUN,
             CancelAnswer.InProgress.class, CancelResult.IN_PROGRESS,
             CancelAnswer.Closed.class, CancelResult.CLOSED,
@@ -82,7 +83,9 @@ final class ClientResults {
 
     static boolean providerCallMayFollow(CancelAnswer answer) {
         RefundStatus refund = statusOrNull(answer);
-        return refund == null ? !(answer instanceof CancelAnswer.NotFound) : refund.dueIn() != null;
+        boolean hasNoRefund =
+                answer instanceof CancelAnswer.NotFound || answer instanceof CancelAnswer.CancelledBeforeRequest;
+        return refund == null ? !hasNoRefund : refund.dueIn() != null;
     }
 
     private static @Nullable RefundStatus statusOrNull(CancelAnswer answer) {
@@ -110,6 +113,9 @@ final class ClientResults {
     }
 
     static CancelResult toClient(CancelAnswer answer) {
+        if (answer instanceof CancelAnswer.CancelledBeforeRequest) {
+            return new CancelResult(CancelResult.CANCELLED, RefundState.CANCELLED.word(), 0);
+        }
         RefundStatus refund = statusOrNull(answer);
         return new CancelResult(
                 Objects.requireNonNull(CANCEL_ANSWER_NAMES.get(answer.getClass())),
@@ -142,8 +148,8 @@ final class ClientResults {
     }
 
     private static String whyUnpaid(RefundStatus refund) {
-        if (Refund.State.PAID_ANOTHER_WAY.name().equalsIgnoreCase(refund.reason())) {
-            return "the customer got " + refund.amount() + " in another way, so do not ask again";
+        if (refund.state() == RefundState.PAID_ANOTHER_WAY) {
+            return "the customer was paid another way, so do not request these " + refund.amount() + " again";
         }
         return refund.amount()
                 + (refund.state() == RefundState.RETURNED

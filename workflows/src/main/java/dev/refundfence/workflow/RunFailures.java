@@ -50,7 +50,8 @@ final class RunFailures {
                 "not_found",
                 "operationKey: the database has no refund " + key
                         + ". A request needs paymentId, amountMinor and currency."
-                        + " If this one was accepted earlier, a restore has lost it, and it may have been paid, cancelled or replaced."
+                        + " If you cancelled this key before its request arrived, there is nothing to do."
+                        + " If it was accepted earlier, a restore has lost it, and it may have been paid, cancelled or replaced."
                         + " Ask a person, and repeat it under the same key only if it is still owed.");
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param paidAmount the amount that the customer received if the refund has succeeded, and otherwise null. It differs from the requested amount
  *     if the provider paid another amount and operators accepted that
  * @param providerRefundId the provider's id of the refund; null while none is known
- * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code
+ * @param failureCode why the refund has failed or was cancelled, such as {@code exceeds_refundable}; null if there is no code.
+ *     In the state {@code PAID_ANOTHER_WAY} it says how: {@code already_paid}, {@code manual_payout} or {@code dispute_lost}
  * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
  * @param withoutReversal whether operators have decided that the refund takes nothing back from the payment's seller, whatever the
  *     request's provider fields say
@@ -55,7 +56,7 @@ public record Refund(
         RETURNED,
         /** The refund was cancelled before the provider took it. */
         CANCELLED,
-        /** The provider did not pay it, but the customer has the money, for example by a bank transfer. Do not request it again. */
+        /** The customer got the money through an external refund, a manual payout or a lost dispute. Do not request it again. */
         PAID_ANOTHER_WAY,
         /** A state that was added after this client's version. {@link #isClosed} is false for it. */
         UNKNOWN;
@@ -93,13 +94,9 @@ public record Refund(
 
     static Refund fromFields(JsonFields fields) {
         String currency = fields.text("currency");
-        String failureCode = fields.optionalText("failure_code");
+        
         State state = State.fromName(fields.text("state"));
-        // The API reports a refund that was paid by a bank transfer as failed or returned. A caller that saw only that
-        // state might pay the customer again.
-        if ((state == State.FAILED || state == State.RETURNED) && "paid_another_way".equals(failureCode)) {
-            state = State.PAID_ANOTHER_WAY;
-        }
+        
         return new Refund(
                 new NewRefund(
                                 fields.text("operation_key"),
@@ -117,7 +114,7 @@ public record Refund(
                                 Objects.requireNonNullElse(fields.optionalText("moved_currency"), currency))
                         : null,
                 fields.optionalText("provider_refund_id"),
-                failureCode,
+fields.optionalText("failure_code"),
                 state.isClosed()
                         ? null
                         : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"),

@@ -74,7 +74,10 @@ public interface RefundClient {
      */
     OutcomePage outcomes(@Nullable String cursor);
 
-    /** Cancels a refund that was never sent to its provider, or that waits after a refusal for a dispute, a capture or a low balance. */
+    /**
+     * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance, and {@link #status}
+     * stays empty until the request arrives.
+     */
     Cancellation cancel(String key);
 
     /**

@@ -19,6 +19,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * to the table that the relay reads. So it throws after the commit, in a transaction of another database, and for a tenant with a table of
  * its own. It throws {@link IllegalArgumentException} for a malformed request.
  *
+ * <p>To cancel a refund, call {@code RefundClient.cancel}. That is safe while its request still waits in the outbox: the request is then
+ * stored as cancelled, and the listeners receive that outcome.
+ *
  * <p>A repeat with the same values does nothing. A refund's key may be reused with other values only if Refund Fence has refused the first
  * request as invalid. Once a row is deleted ({@code refund-fence.outbox.retention}), only Refund Fence recognises a repeat, and it still
  * pays nothing twice. Thread-safe.

@@ -1,5 +1,9 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.refund.CancelAnswer;
+
+import dev.refundfence.engine.intake.Cancellations;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ResolutionBody;
@@ -56,12 +60,14 @@ class ReviewController {
     private final WorkList workList;
     private final RefundQueries refunds;
     private final ReviewService service;
+    private final Cancellations cancellations;
 
-    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service) {
+    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service, Cancellations cancellations) {
         this.reviews = reviews;
         this.workList = workList;
         this.refunds = refunds;
         this.service = service;
+        this.cancellations = cancellations;
     }
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
@@ -125,6 +131,34 @@ class ReviewController {
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(
                 details, Objects.requireNonNull(refunds.find(key)).sentFields(), reviewState);
+    }
+
+    /** Cancels a refund that cannot have been paid, whoever requested it, and returns it. Safe to repeat. */
+    @PostMapping("/refunds/{caller}/{operationKey}/cancel")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    RefundResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
+        RefundKey key = parseRefundKey(caller, operationKey);
+        return switch (cancellations.cancelAsOperator(key, operator.getName())) {
+            case CancelAnswer.Cancelled cancelled -> getRefund(caller, operationKey);
+            case CancelAnswer.AlreadyBegun begun ->
+                throw new ProblemException(OperatorProblem.ALREADY_BEGUN, "the provider may have paid this refund");
+            case CancelAnswer.Closed closed ->
+                throw new ProblemException(
+                        OperatorProblem.ALREADY_CLOSED,
+                        "the refund has ended as " + closed.status().state().word());
+            case CancelAnswer.InProgress busy ->
+                throw new ProblemException(
+                        OperatorProblem.IN_PROGRESS,
+                        "a worker is processing the refund, or a report says that it was paid",
+                        busy.retryAfter());
+            case CancelAnswer.NotFound unknown ->
+                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
+            case CancelAnswer.CancelledBeforeRequest never ->
+                throw new IllegalStateException("operators leave no tombstones");
+            case CancelAnswer.SignatureInvalid never ->
+                throw new IllegalStateException("the store checks no signatures");
+        };
     }
 
     /**

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param choices The decisions that apply, the safest first. Those that would be refused now have a code and a detail.
  * @param outflows The money paid back to the customer (refunds, chargebacks, transfers) for this refund, or all of a payment's (see
  *     docs/explanation/outflows.md).
- * @param suspects Other money paid back that may already have given the customer what this refund asks for.
- * @param laterRefunds The keys of other refunds that may pay the customer for the same thing.
+ * @param externalMoney The money that may already have paid the customer for this refund. It is empty for a payment.
  * @param disputed Whether the caller has marked the payment as disputed, or it has an open dispute.
  * @param openDisputes The disputes that the provider reports as open.
  * @param cases The questions for operators about this refund's money. A payment shows all of its questions.
@@ -32,8 +31,7 @@ record ReviewStateResponse(
         String version,
         List<Choice> choices,
         List<Entry> outflows,
-        List<Entry> suspects,
-        List<String> laterRefunds,
+        ExternalMoney externalMoney,
         boolean disputed,
         List<OpenDispute> openDisputes,
         List<Case> cases,
@@ -45,13 +43,30 @@ record ReviewStateResponse(
                 state.version(),
                 state.choices().stream().map(Choice::of).toList(),
                 state.outflows().stream().map(Entry::of).toList(),
-                state.external().outflows().stream().map(Entry::of).toList(),
-                state.external().openRefunds(),
+                ExternalMoney.of(state.external()),
                 state.disputed(),
                 state.openDisputes().stream().map(OpenDispute::of).toList(),
                 state.cases().stream().map(Case::of).toList(),
                 state.proposal(),
                 state.effect());
+    }
+
+    /**
+     * What has left the payment or is reserved to leave, apart from the requester's own refunds (see docs/explanation/duplicates.md).
+     *
+     * @param outflows The confirmed refunds, chargebacks and manual payouts, followed by those that await confirmation.
+     * @param openRefunds The operation keys of other requesters' open refunds.
+     * @param totalMinor The sum of the confirmed outflows and the open refunds.
+     * @param seenMinor How much external money the requester or operators have already seen.
+     */
+    record ExternalMoney(List<Entry> outflows, List<String> openRefunds, long totalMinor, long seenMinor) {
+        static ExternalMoney of(ReviewState.ExternalMoney external) {
+            return new ExternalMoney(
+                    external.outflows().stream().map(Entry::of).toList(),
+                    external.openRefunds(),
+                    external.minor(),
+                    external.seenMinor());
+        }
     }
 
     /** A decision that an operator can choose. {@code code} and {@code detail} say why it would be refused now; null if it is allowed. */

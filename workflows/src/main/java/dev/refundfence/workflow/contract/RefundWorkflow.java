@@ -32,13 +32,14 @@ public interface RefundWorkflow {
     AcceptResult accept(RefundRequest request);
 
     /**
-     * Cancels the refund unless sending it to the provider has begun, exactly as the HTTP API does. May be sent as update-with-start.
+     * Cancels a refund that cannot have been paid, exactly as the HTTP API does. Send it as update-with-start: if the request has not
+     * arrived yet, the key is cancelled in advance, and that request will end as {@code cancelled}.
      * In recovery mode the update waits, and is applied when that ends.
      *
      * @param signature see {@link RequestSigner#signCancel}; null if unsigned
      * @param operationKey the refund's key; null means that of the run's input
      */
-    @UpdateMethod(name = "cancel", description = "Takes the refund back if no send of it was ever begun.")
+    @UpdateMethod(name = "cancel", description = "Cancels the refund if it cannot have been paid.")
     CancelResult cancel(@Nullable String signature, @Nullable String operationKey);
 
     /** Makes a waiting run read its refund from the database again, because the refund may have changed or become due. */
@@ -95,7 +96,7 @@ public interface RefundWorkflow {
     @JsonIgnoreProperties(ignoreUnknown = true)
     record CancelResult(String answer, @Nullable String state, long retryAfterMs) {
 
-        /** Nothing was sent and nothing will be. */
+        /** Nothing was or will be paid under this key, even if its request has not arrived yet. */
         public static final String CANCELLED = "cancelled";
 
         /** Too late: a request to pay the refund may have reached the provider. */
@@ -107,7 +108,7 @@ public interface RefundWorkflow {
         /** The refund has already ended, and not by a cancellation. */
         public static final String CLOSED = "closed";
 
-        /** There is no such refund. */
+        /** The caller's name or the operation key is malformed, so no refund can have it. */
         public static final String NOT_FOUND = "not_found";
 
         /** The caller's signature is missing or wrong. */

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
- * the same test suite as the real clients. It has no approvals or daily limits, accepts any provider and seller, and does not verify the refunds that
+ * the same test suite as the real clients. It has no approvals, daily limits or duplicate rule, accepts any provider and seller, and does not verify the refunds that
  * a registration lists as made by other systems ("earlier refunds"). It takes provider fields of any name, and like an account without
  * {@code send-metadata} it does not compare metadata.
  *
@@ -51,6 +51,7 @@ public final class FakeRefundClient implements RefundClient {
     private final Map<String, Money> capturedAtProvider = new HashMap<>();
     private final Set<String> keysPaidByOtherSystems = new HashSet<>();
     private final Set<String> keysOfRequestsForAll = new HashSet<>();
+    private final Set<String> keysCancelledInAdvance = new HashSet<>();
     private final Set<String> disputedPaymentIds = new HashSet<>();
     private final Map<String, Refund> refunds = new LinkedHashMap<>();
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
@@ -105,7 +106,7 @@ public final class FakeRefundClient implements RefundClient {
     public synchronized void payAnotherWay(String key) {
         setOutcome(
                 requireState(key, State.FAILED, State.RETURNED, State.MANUAL_REVIEW),
-                new Outcome(State.PAID_ANOTHER_WAY, "paid_another_way"));
+                new Outcome(State.PAID_ANOTHER_WAY, "manual_payout"));
     }
 
     /** The customer disputes this payment, so that its refunds stay {@code READY} until the dispute ends. */
@@ -119,7 +120,7 @@ public final class FakeRefundClient implements RefundClient {
         List.copyOf(refunds.values()).forEach(this::sendIfReady);
     }
 
-    /** The merchant loses this whole payment in its dispute, and its held refunds fail with {@code dispute_lost}. */
+    /** The merchant loses this whole payment in its dispute, and its held refunds end as {@code PAID_ANOTHER_WAY}. */
     public synchronized void loseDispute(String paymentId) {
         disputedPaymentIds.remove(paymentId);
         payments.computeIfPresent(
@@ -128,7 +129,7 @@ public final class FakeRefundClient implements RefundClient {
                         lost.registered(), lost.captured(), lost.captured().minor()));
         for (Refund refund : List.copyOf(refunds.values())) {
             if (refund.state() == State.READY && refund.request().paymentId().equals(paymentId)) {
-                setOutcome(refund, new Outcome(State.FAILED, "dispute_lost"));
+                setOutcome(refund, new Outcome(State.PAID_ANOTHER_WAY, "dispute_lost"));
             }
         }
     }
@@ -216,7 +217,8 @@ public final class FakeRefundClient implements RefundClient {
         return callWithInjectedFaults(() -> {
             Refund refund = refunds.get(valid);
             if (refund == null) {
-                return Cancellation.NOT_FOUND;
+                keysCancelledInAdvance.add(valid);
+                return Cancellation.CANCELLED;
             }
             if (refund.state() == State.READY || refund.state() == State.CANCELLED) {
                 setOutcome(refund, new Outcome(State.CANCELLED, null));
@@ -391,6 +393,9 @@ public final class FakeRefundClient implements RefundClient {
                 capturedAtProvider.getOrDefault(payment.registered().providerPaymentId(), payment.captured()));
         long left = Math.max(
                 0, captured.minor() - payment.refundedElsewhereMinor() - refundedOrReservedMinor(request.paymentId()));
+        if (keysCancelledInAdvance.contains(request.key())) {
+            return storeCancelled(withAmount(request, left > 0 ? left : captured.minor()));
+        }
         Long seen = request.seenRefundableMinor();
         if (seen != null && seen != left) {
             long meant = seen > 0 && seen < captured.minor() ? seen : captured.minor();
@@ -439,6 +444,11 @@ public final class FakeRefundClient implements RefundClient {
         return refunds.values().stream()
                 .anyMatch(refund -> refund.request().paymentId().equals(paymentId)
                         && !refund.state().isClosed());
+    }
+
+    private Acceptance storeCancelled(NewRefund request) {
+        setOutcome(new Refund(request, State.READY, null, null, null, null), new Outcome(State.CANCELLED, null));
+        return new Acceptance.AlreadyAccepted();
     }
 
     private Acceptance storeRefusal(NewRefund request, String code, String message) {
