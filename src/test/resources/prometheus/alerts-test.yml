@@ -25,7 +25,6 @@ tests:
       - {series: 'refund_review_open{instance="a",reason="transfer_unapproved"}', values: '1x600'}
       - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '0x400 1x200'}
       - {series: 'refund_returned_total{instance="a"}', values: '0x560 1x40'}
-      - {series: 'refund_key_expired_total{instance="a"}', values: '0x560 1x40'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x500 6x100'}
       - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x600'}
       - {series: 'refund_requests_total{instance="a",answer="daily_limit_exceeded"}', values: '0x560 1x40'}
@@ -37,7 +36,7 @@ tests:
       - {series: 'refund_balance_missing{instance="a",provider="adyen",currency="EUR"}', values: '225x600'}
       - {series: 'refund_stale_attempts_blocked_total{instance="a",cause="write"}', values: '0+1x600'}
     promql_expr_test:
-      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 27}]}
+      - {expr: 'count(count by (alertname) (ALERTS{alertstate="firing"}))', eval_time: 145m, exp_samples: [{labels: '{}', value: 26}]}
       - {expr: 'sum(max by (reason) (refund_review_open))', eval_time: 145m, exp_samples: [{labels: '{}', value: 10}]}
 
   # Sends stop at minute 0, and the metric appears 2:15 later. The cause changes meanwhile. One alert fires, and not three.
@@ -112,7 +111,6 @@ tests:
       - {series: 'refund_review_open{instance="a",reason="paid_twice"}', values: '1x100 0x500'}
       - {series: 'refund_review_open{instance="a",reason="transfer_unapproved"}', values: '0x300 1x100 0x200'}
       - {series: 'refund_returned_total{instance="a"}', values: '3x600'}
-      - {series: 'refund_key_expired_total{instance="a"}', values: '1x600'}
       - {series: 'refund_orphans_open{instance="a"}', values: '5x600'}
       - {series: 'refund_batch_lines_unpaid{instance="a"}', values: '260x100 0x500'}
       - {series: 'refund_events_dead{instance="a"}', values: '0x600'}

@@ -1,5 +1,7 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.refund.RefundState;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -93,7 +95,7 @@ class SignedRequestHandlerTest {
     void an_unknown_key_is_refused_and_leaves_no_row() {
         RefundRequest nobody = RefundRequest.keyOnly("shop", "nobody");
 
-        assertThat(steps.cancel(nobody)).isEqualTo(new CancelAnswer.NotFound());
+        
         for (int asked = 0; asked < 2; asked++) {
             assertThat(steps.accept(nobody, false))
                     .isInstanceOfSatisfying(
@@ -110,6 +112,30 @@ class SignedRequestHandlerTest {
         assertThat(steps.cancel(RefundRequest.keyOnly("shop", "back-1"))).isInstanceOf(CancelAnswer.Cancelled.class);
 
         assertThat(steps.accept(refundRequest("back-2", "back", 500), false)).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void a_request_after_its_cancel_is_cancelled() {
+        payments.register(payment("late", "ledger", 500));
+
+        assertThat(steps.cancel(RefundRequest.keyOnly("shop", "late-1")))
+                .isEqualTo(new CancelAnswer.CancelledBeforeRequest());
+
+        assertThat(steps.accept(refundRequest("late-1", "late", 500), false))
+                .isInstanceOfSatisfying(
+                        AcceptAnswer.AlreadyAccepted.class,
+                        late -> assertThat(late.refund().state()).isEqualTo(RefundState.CANCELLED));
+    }
+
+    @Test
+    void a_forged_cancel_leaves_no_tombstone() {
+        payments.register(payment("forged", "ledger", 500));
+
+        assertThat(steps.cancel(RefundRequest.keyOnly("shop", "forged-1").signed("forged")))
+                .isEqualTo(new CancelAnswer.SignatureInvalid());
+
+        assertThat(steps.accept(refundRequest("forged-1", "forged", 500), false))
+                .isInstanceOf(AcceptAnswer.Accepted.class);
     }
 
     @Test

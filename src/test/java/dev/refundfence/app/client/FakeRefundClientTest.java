@@ -1,5 +1,13 @@
 package dev.refundfence.app.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.Refund;
+
+import dev.refundfence.client.NewRefund;
+
+import org.junit.jupiter.api.Test;
+
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.Money;
@@ -10,6 +18,18 @@ import java.util.List;
 class FakeRefundClientTest extends RefundClientSuite {
 
     private final FakeRefundClient fake = new FakeRefundClient();
+
+    @Test
+    void lost_dispute_ends_a_held_refund_as_paid_another_way() {
+        fake.dispute(id);
+        fake.request(new NewRefund(id, id, new Money(3_000, "EUR")));
+
+        fake.loseDispute(id);
+
+        assertThat(fake.status(id).orElseThrow())
+                .extracting(Refund::state, Refund::failureCode)
+                .containsExactly(Refund.State.PAID_ANOTHER_WAY, "dispute_lost");
+    }
 
     @Override
     RefundClient client() {

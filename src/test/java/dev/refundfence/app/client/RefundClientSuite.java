@@ -260,7 +260,7 @@ abstract class RefundClientSuite {
         assertThat(refusal(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
 
         assertThat(refunds.status(id)).isEmpty();
-        assertThat(refunds.cancel(id)).isEqualTo(Cancellation.NOT_FOUND);
+        
         assertThatThrownBy(() -> refunds.await(id, PATIENCE)).isInstanceOf(NoSuchElementException.class);
         assertThatThrownBy(() -> refunds.status("../payments")).isInstanceOf(IllegalArgumentException.class);
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());
@@ -316,6 +316,20 @@ abstract class RefundClientSuite {
 
         assertThat(refunds.await(id, PATIENCE).state()).isEqualTo(State.CANCELLED);
         assertThat(paid()).isEmpty();
+    }
+
+    @Test
+    void a_request_after_its_cancel_is_never_paid() throws Exception {
+        assertThat(List.of(refunds.cancel(id), refunds.cancel(id))).containsOnly(Cancellation.CANCELLED);
+        assertThat(refunds.status(id)).isEmpty();
+
+        RefundAnswer late = refunds.requestAndWait(new NewRefund(id, id, euros(30)), PATIENCE);
+
+        assertThat(late.acceptance()).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(late.refund().state()).isEqualTo(State.CANCELLED);
+        assertThat(refunds.request(new NewRefund(id + 2, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
+        refunds.await(id + 2, PATIENCE);
+        assertThat(paid()).containsExactly(10_000L);
     }
 
     @Test

@@ -224,8 +224,8 @@ class IntakeTest {
 
         assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
-        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "").brief())
-                .isEqualTo("404 not_found");
+        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "").body().has("refund")).isFalse();
+        assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("200 ready");
         assertThat(other.get("/v1/payments/" + pay).brief()).isEqualTo("404 not_found");
         assertThat(other.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}")
                         .brief())
@@ -319,6 +319,21 @@ class IntakeTest {
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 cancelled");
         assertThat(shop.get("/v1/refunds/" + name + "/history").body().findValuesAsString("cause"))
                 .containsExactly("accepted", "cancelled");
+    }
+
+    @Test
+    void request_after_its_cancel_is_cancelled() {
+        shop.pay(pay, 100);
+        String cancel = "/v1/refunds/" + name + "/cancel";
+
+        Response early = shop.post(cancel, null, "");
+
+        assertThat(early.brief()).isEqualTo("200 cancelled");
+        assertThat(early.body().propertyNames()).containsExactly("operation_key", "state");
+        assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
+        assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 cancelled");
+        assertThat(shop.post(cancel, null, "").body().at("/refund/amount_minor").asLong()).isEqualTo(60);
+        assertThat(shop.get("/v1/payments/" + pay).body().path("refundable_minor").asLong()).isEqualTo(100);
     }
 
     @Test

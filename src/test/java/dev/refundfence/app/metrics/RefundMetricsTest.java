@@ -85,8 +85,9 @@ class RefundMetricsTest {
                 .containsOnly(0.0);
     }
 
+
     @Test
-    void send_whose_key_is_too_old_is_counted_whether_the_call_or_the_decision_notices() {
+    void stopped_send_is_counted_by_its_reason() {
         Fence first = scene.sending();
         scene.forced.write(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
@@ -95,10 +96,7 @@ class RefundMetricsTest {
         Fence again = scene.claimed(first.jobId());
         assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
 
-        assertThat(scene.count("refund.key.expired")).isEqualTo(1);
-        assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);
-        scene.forced.review(again, ReviewReason.OUTCOME_UNKNOWN);
-        assertThat(scene.count("refund.key.expired")).isEqualTo(2);
+        assertThat(scene.count("refund.calls.refused", "why", "look_up_first")).isEqualTo(1);
     }
 
     @Test

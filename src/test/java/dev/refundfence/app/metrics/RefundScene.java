@@ -160,7 +160,7 @@ public final class RefundScene {
     }
 
     BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request");
+        return StoreFixture.begin(calls, fence, kind);
     }
 
     /** The lease expires and another worker takes the refund over. */

@@ -50,7 +50,8 @@ class RefundsPropertiesTest {
 
         assertThat(properties.validate()).isEmpty();
         assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(properties.duplicateThresholdPercent()).isEqualTo(50);
+assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
         assertThat(properties.admissionTimeout()).isEqualTo(Duration.ofSeconds(15));
         assertThat(properties
                         .providers()
@@ -75,6 +76,8 @@ class RefundsPropertiesTest {
                 "refunds.db.url|jdbc:mysql:replication://a/refunds",
                 "refunds.db.migration-password|any",
                 "refunds.sweep-every|0s",
+"refunds.duplicate-threshold-percent|-1",
+"refunds.duplicate-threshold-percent|101",
                 "refunds.admission-timeout|-1s",
                 "refunds.providers.ledger.type|square",
                 "refunds.providers.ledger.base-url|ledger:8090",

@@ -100,6 +100,8 @@ class TheftIT {
         assertThatThrownBy(() -> impostor.request(request)).isInstanceOf(CredentialsRefusedException.class);
         assertThat(victim.storedRefunds("loot-1")).isZero();
 
+        // This cancel must leave no tombstone, or the victim's request would not be paid.
+        assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRefusedException.class);
         victim.refunds().request(request);
         assertThatThrownBy(() -> impostor.cancel("loot-1")).isInstanceOf(CredentialsRefusedException.class);
         assertThatThrownBy(() -> impostor.status("loot-1")).isInstanceOf(CredentialsRefusedException.class);

@@ -128,6 +128,10 @@ final class ActivityResults {
         return status(RefundState.FAILED, NextAction.RECONCILE, attempt, null, code);
     }
 
+    static RefundStatus paidAnotherWay(String how) {
+        return status(RefundState.PAID_ANOTHER_WAY, NextAction.SEND, 1, null, how);
+    }
+
     static RefundStatus inReview() {
         return status(RefundState.MANUAL_REVIEW, NextAction.RECONCILE, 1, null, "outcome_unknown");
     }

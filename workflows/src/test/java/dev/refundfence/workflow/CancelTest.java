@@ -59,6 +59,14 @@ class CancelTest {
     }
 
     @Test
+    void a_cancel_succeeds_before_the_request_arrives() {
+        assertThat(fixture.cancel()).isEqualTo(Cancellation.CANCELLED);
+
+        assertThat(failureOf(fixture.newest()).getType()).isEqualTo("not_found");
+        assertThat(script.steps()).containsExactly("cancel", "claim");
+    }
+
+    @Test
     void no_claim_overtakes_a_cancel_that_waits_for_the_database() {
         script.stored(due()).on("cancel", databaseDown(Duration.ofMillis(200)));
 

@@ -1,5 +1,9 @@
 package dev.refundfence.workflow;
 
+import static dev.refundfence.workflow.ActivityResults.paidAnotherWay;
+
+import org.junit.jupiter.api.Test;
+
 import static dev.refundfence.workflow.ActivityResults.failed;
 import static dev.refundfence.workflow.ActivityResults.succeededWith;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,16 +34,21 @@ class ClientResultsTest {
         assertThat(result.message()).isEqualTo(text + " was refunded at ledger");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "paid_another_way,'the customer got 12.50 EUR in another way, so do not ask again'",
-        "no_such_debit,12.50 EUR was not refunded under this key"
-    })
-    void a_failed_refund_says_whether_the_customer_was_paid_another_way(String code, String message) {
-        RefundResult result = ClientResults.toResult(KEY, failed(1, code), null, null);
+    @Test
+    void failed_refund_has_its_code() {
+        RefundResult result = ClientResults.toResult(KEY, failed(1, "no_such_debit"), null, null);
 
-        assertThat(result.message()).isEqualTo(message);
-        assertThat(result.code()).isEqualTo(code);
+        assertThat(result.message()).isEqualTo("12.50 EUR was not refunded under this key");
+        assertThat(result.code()).isEqualTo("no_such_debit");
         assertThat(result.movedMinor()).isNull();
+    }
+
+    @Test
+    void paid_another_way_is_not_a_failure() {
+        RefundResult result = ClientResults.toResult(KEY, paidAnotherWay("dispute_lost"), null, null);
+
+        assertThat(result.state()).isEqualTo("paid_another_way");
+        assertThat(result.code()).isEqualTo("dispute_lost");
+        assertThat(result.message()).contains("do not request these 12.50 EUR again");
     }
 }

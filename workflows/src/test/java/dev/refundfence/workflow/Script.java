@@ -170,7 +170,7 @@ final class Script {
 
     private CancelAnswer cancel() {
         if (row == null) {
-            return new CancelAnswer.NotFound();
+            return new CancelAnswer.CancelledBeforeRequest();
         }
         return row.attempt().number() == 0
                 ? new CancelAnswer.Cancelled(cancelled())

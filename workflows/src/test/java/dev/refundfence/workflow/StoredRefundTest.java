@@ -48,7 +48,7 @@ class StoredRefundTest {
     void an_unknown_refund_is_not_found_and_is_not_created() {
         assertThatThrownBy(fixture::await).isInstanceOf(NoSuchElementException.class);
         assertThat(fixture.status()).isEmpty();
-        assertThat(fixture.cancel()).isEqualTo(Cancellation.NOT_FOUND);
+        
         assertThat(script.steps()).doesNotContain("accept", "send");
     }
 

@@ -173,8 +173,7 @@ class HttpRefundClientTest {
     @ParameterizedTest
     @CsvSource({
         "failed, declined, FAILED",
-        "failed, paid_another_way, PAID_ANOTHER_WAY",
-        "returned, paid_another_way, PAID_ANOTHER_WAY",
+        "paid_another_way, manual_payout, PAID_ANOTHER_WAY",
         "new_state, declined, UNKNOWN"
     })
     void a_refund_is_failed_only_if_the_customer_has_nothing(String state, String code, State expected) {

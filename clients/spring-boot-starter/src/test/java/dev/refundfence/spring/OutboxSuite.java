@@ -1,5 +1,7 @@
 package dev.refundfence.spring;
 
+import dev.refundfence.client.Cancellation;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
@@ -445,6 +447,17 @@ abstract class OutboxSuite {
         }
 
         assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "one PAID_ANOTHER_WAY");
+    }
+
+    @Test
+    void a_refund_can_be_cancelled_while_it_waits_in_the_outbox() {
+        request("one", 30);
+
+        assertThat(service.cancel("one")).isEqualTo(Cancellation.CANCELLED);
+        relay.drain();
+
+        assertThat(heard()).containsExactly("one CANCELLED");
+        assertThat(service.paidRefunds()).isEmpty();
     }
 
     @Test

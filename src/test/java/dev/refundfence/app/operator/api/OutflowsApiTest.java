@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
-/** Outflows, suspects and cases, and the decisions about them, over HTTP. */
+/** Outflows, external money and cases, and the decisions about them, over HTTP. */
 @Tag("service")
 @Tag("slow")
 class OutflowsApiTest {
@@ -18,13 +18,13 @@ class OutflowsApiTest {
     private final String payment = "/operator/v1/payments/desk-shop/pay-" + key;
 
     @Test
-    void refund_is_shown_with_its_suspects_and_with_what_stops_each_choice() {
+    void refund_is_shown_with_its_external_money() {
         fixture.providerPaid(key, "outside-" + key, 900, false);
 
         JsonNode shown = fixture.as("vera").refund(key).body();
 
         assertThat(shown.required("outflows")).isEmpty();
-        assertThat(shown.required("suspects").toString())
+        assertThat(shown.requiredAt("/external_money/outflows").toString())
                 .matches(("\\[\\{'id':\\d+,'kind':'refund','reference':'outside-" + key + "','state':'confirmed',"
                                 + "'amount_minor':900,'currency':'TWD','counted_minor':900,"
                                 + "'source':'event','in_doubt':false,'since':'[-\\d]+T[:.\\d]+Z'}]")
@@ -32,32 +32,31 @@ class OutflowsApiTest {
         assertThat(shown.required("choices").toString().replace('"', '\''))
                 .contains(
                         "{'resolution':'look_up_again','needs_approval':false}",
-                        "{'resolution':'send_again','needs_approval':true,'code':'may_be_paid','detail':'refund outside-");
-        assertThat(shown.propertyNames()).contains("later_refunds", "disputed", "cases");
+                        "{'resolution':'paid_another_way','needs_approval':true,'code':'may_be_paid','detail':'");
+        assertThat(shown.requiredAt("/external_money/total_minor").asLong()).isEqualTo(900);
+        assertThat(shown.requiredAt("/external_money/seen_minor").asLong()).isZero();
+        assertThat(shown.requiredAt("/external_money/open_refunds")).isEmpty();
     }
 
     @Test
-    void decision_is_on_the_version_that_was_shown_and_ends_a_debt_that_is_paid() {
+    void already_paid_needs_the_current_version_and_no_outflow() {
         OperatorHttpClient ann = fixture.as("ann");
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
         JsonNode shown = ann.refund(key).body();
-        String suspect = "\"outflow\":" + shown.requiredAt("/suspects/0/id");
+        
 
         assertThat(shown.required("choices").toString()).contains("may_be_paid", "already_paid", "both_owed");
-        assertThat(ann.resolveSeen(key, stale, "already_paid", suspect).brief()).isEqualTo("409 review_changed");
-        assertThat(ann.resolve(key, "already_paid", suspect).brief()).isEqualTo("201 awaiting_approval");
+        assertThat(ann.resolveSeen(key, stale, "already_paid").brief()).isEqualTo("409 review_changed");
+        assertThat(ann.resolve(key, "already_paid").brief()).isEqualTo("201 awaiting_approval");
         assertThat(fixture.as("bob")
                         .approveAsShown("/operator/v1/refunds/desk-shop/" + key)
                         .brief())
                 .isEqualTo("200 applied");
 
-        assertThat(fixture.as("vera")
-                        .refund(key)
-                        .body()
-                        .at("/refund/failure_code")
-                        .asString())
-                .isEqualTo("paid_another_way");
+        JsonNode refund = fixture.as("vera").refund(key).body().required("refund");
+        assertThat(refund.required("state").asString()).isEqualTo("paid_another_way");
+        assertThat(refund.required("failure_code").asString()).isEqualTo("already_paid");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.engine.intake.Cancellations;
+
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
@@ -161,7 +163,8 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
-                    beans.registerBean(WorkList.class, () -> new WorkList(transactions));
+                    beans.registerBean(Cancellations.class, () -> new Cancellations(transactions));
+beans.registerBean(WorkList.class, () -> new WorkList(transactions));
 
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 
@@ -284,18 +287,23 @@ final class ReviewApiFixture implements AutoCloseable {
         return name;
     }
 
+    /** Creates a refund that waits for its first send, and returns its key. */
+    String unsent(long minor, String currency) {
+        String name = payment(minor, currency);
+        StoreFixture.intake(transactions, ReviewApiFixture::contract)
+                .accept(new ValidRefundRequest(
+                        new RefundKey(SHOP, new OperationKey(name)),
+                        "pay-" + name,
+                        new Money(minor, currency),
+                        ValidRefundRequest.Extras.NONE));
+        return name;
+    }
+
     /** Creates a refund in review whose send began two hours ago, and returns its key. */
     String inReview(long minor, String currency) {
-        String name = payment(minor, currency);
-        AcceptAnswer.Accepted accepted =
-                (AcceptAnswer.Accepted) StoreFixture.intake(transactions, ReviewApiFixture::contract)
-                        .accept(new ValidRefundRequest(
-                                new RefundKey(SHOP, new OperationKey(name)),
-                                "pay-" + name,
-                                new Money(minor, currency),
-                                ValidRefundRequest.Extras.NONE));
-        toReview(accepted.refund().jobId(), NextAction.SEND);
-        return name;
+        String key = unsent(minor, currency);
+        toReview(job(key), NextAction.SEND);
+        return key;
     }
 
     /** As {@link #inReview}, and a later look-up found nothing, so that operators may close the refund. */
@@ -347,8 +355,7 @@ final class ReviewApiFixture implements AutoCloseable {
         Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
                 .fence();
-        new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease)
-                .begin(fence, call, PaymentRead.NOT_READ, 0, send -> "request");
+        StoreFixture.begin(new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
         new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");

@@ -1,5 +1,11 @@
 package dev.refundfence.app.operator.api;
 
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Path;
+
+import java.io.IOException;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.operator.api.OperatorHttpClient.Response;
@@ -57,7 +63,44 @@ class ReviewApiTest {
                         .body()
                         .at("/refund/failure_code")
                         .asString())
-                .isEqualTo("paid_another_way");
+                .isEqualTo("manual_payout");
+        assertThat(fixture.state(key)).isEqualTo("paid_another_way");
+    }
+
+    @Test
+    void reviewer_cancels_a_shops_unsent_refund() {
+        String key = fixture.unsent(500, "TWD");
+
+        assertThat(cancel("vera", key).brief()).isEqualTo("403 role_missing");
+        assertThat(fixture.state(key)).isEqualTo("ready");
+
+        assertThat(cancel("rita", key).body().at("/refund/state").asString()).isEqualTo("cancelled");
+        assertThat(cancel("ann", key).status()).isEqualTo(200);
+        assertThat(fixture.lastActor(key)).isEqualTo("rita");
+    }
+
+    @Test
+    void cancel_rejects_sent_closed_and_unknown_refunds() {
+        String key = fixture.lookedUp(5, "TWD");
+
+        assertThat(cancel("ann", key).brief()).isEqualTo("409 already_begun");
+        fixture.as("ann").resolve(key, "confirm_nothing_moved");
+        assertThat(cancel("ann", key).brief()).isEqualTo("409 already_closed");
+        assertThat(cancel("ann", "mistyped").brief()).isEqualTo("404 not_found");
+    }
+
+    @Test
+    void command_line_cancels_as_an_operator(@TempDir Path home) throws IOException {
+        String key = fixture.unsent(500, "TWD");
+
+        assertThat(fixture.command(home, "ann", "cancel", key, "--for-caller", "desk-shop"))
+                .contains("cancelled")
+                .endsWith("exit 0");
+        assertThat(fixture.state(key)).isEqualTo("cancelled");
+    }
+
+    private static Response cancel(String operator, String key) {
+        return fixture.as(operator).post("/operator/v1/refunds/desk-shop/" + key + "/cancel", "");
     }
 
     @Test

@@ -1,0 +1,59 @@
+package dev.refundfence.app.startup;
+
+import dev.refundfence.core.NextAction;
+
+import dev.refundfence.refund.Fence;
+
+import dev.refundfence.engine.AnswerWord;
+
+import dev.refundfence.engine.types.BeginAnswer;
+
+import dev.refundfence.engine.StoreFixture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.AcceptAnswer;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+
+/** An operator has requested 1.00, and the shop then requests 20.00 without having seen that. */
+@Tag("service")
+@Tag("slow")
+class DuplicateThresholdTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @Test
+    void default_threshold_sends_the_refund() {
+        assertThat(beginSend(Map.of())).isInstanceOf(BeginAnswer.Begun.class);
+    }
+
+    @Test
+    void lower_threshold_stops_the_refund() {
+        assertThat(beginSend(Map.of("refunds.duplicate-threshold-percent", "5")))
+                .satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
+    }
+
+    private BeginAnswer beginSend(Map<String, String> settings) {
+        RefundsProperties properties = new Binder(new MapConfigurationPropertySource(settings))
+                .bindOrCreate("refunds", RefundsProperties.class);
+        Transactions transactions = new StoreConfiguration().transactions(store.pool, event -> {}, properties);
+        String payment = store.payment(10_000, "EUR");
+        store.acceptances.accept(StoreFixture.request(payment, 100), new Requester.Operator("ann"));
+        var accepted = (AcceptAnswer.Accepted) store.acceptances.accept(StoreFixture.request(payment, 2_000));
+        Fence fence = store.claimed(accepted.refund().jobId());
+        var calls =
+                new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+        return StoreFixture.begin(calls, fence, NextAction.SEND);
+    }
+}
