@@ -1,5 +1,7 @@
 package dev.refundfence.app.operator.api;
 
+import dev.refundfence.app.operator.OperatorProblem;
+
 import dev.refundfence.refund.CancelAnswer;
 
 import dev.refundfence.engine.intake.Cancellations;
