@@ -37,20 +37,6 @@ class BatchOnABadDayIT {
     @AutoClose
     private final Shop shop = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
-    @ParameterizedTest
-    @ValueSource(strings = {"stripe", "adyen"})
-    void a_debt_that_is_refunded_singly_between_upload_and_start_is_paid_once(String provider) {
-        Purchase purchase = Purchase.at(provider);
-        String batch = upload(List.of(purchase), "line", "100", "30");
-        purchase.ask("single", 3_000);
-        awaitPaid(List.of(purchase));
-
-        run(batch, List.of(purchase));
-
-        assertPaid(List.of(purchase), 3_000L);
-        assertThat(SHOP.get(batch + "/lines").body().at("/items/0/code").asString())
-                .isEqualTo("payment_changed");
-    }
 
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})

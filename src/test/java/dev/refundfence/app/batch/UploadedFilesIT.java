@@ -91,6 +91,25 @@ class UploadedFilesIT {
     }
 
     @Test
+    void refund_between_preview_and_start_sends_the_line_to_review() throws IOException {
+        SharedStack.STRIPE.capture("pi_overtaken", 10_000, "eur");
+        Path file = file("overtaken;stripe;pi_overtaken;100;30;;EUR\r\n");
+        String path = "/v1/batches/" + id(refunds("submit", file));
+        API.post("/v1/refunds", "overtaking", """
+                {"payment":{"provider":"stripe","provider_payment_id":"pi_overtaken"},"amount_minor":3000,"currency":"EUR"}""");
+        shop.awaitState("overtaking", "succeeded");
+
+        assertThat(start(path, API.get(path).text("digest")).brief()).isEqualTo("200 running");
+
+        shop.awaitZero("lines that are not submitted", () -> 1 - shop.storedRefunds("overtaken"));
+        shop.awaitState("overtaken", "manual_review");
+        assertThat(shop.stateAndReason("overtaken")).isEqualTo("manual_review possible_duplicate");
+        API.post(path + "/cancel", null, "");
+        shop.awaitState("overtaken", "cancelled");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_overtaken")).containsExactly(3_000L);
+    }
+
+    @Test
     void check_again_after_the_end_keeps_the_earlier_result_and_its_own_waiting_preview() throws IOException {
         Path file =
                 file(line("again_1", "5", ""), line("again_2", "1.500", ""), "again_3;stripe;pi_again_3;;5;;EUR\r\n");

@@ -151,7 +151,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void a_ticket_with_a_small_refund_200_days_ago_is_refunded_without_a_person(boolean isDeclared, long minor)
+    void small_or_declared_earlier_refund_causes_no_review(boolean isDeclared, long minor)
             throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);

@@ -127,12 +127,12 @@ class ReplaceStripeCallIT {
                 .isEqualTo("no_reply");
         shop.call("refund_return", "7731", lasting, "" + OWED, "eur");
 
-        String goodwill = payment("5.00 in the dashboard while the form is open");
+        String goodwill = payment("20.00 in the dashboard while the form is open");
         shop.call("open_refund_form", goodwill);
-        stripe.refundInDashboard(goodwill, 500);
-        Waits.await().until(() -> shop.call("open_refund_form", goodwill).asLong() == 9_500);
+        stripe.refundInDashboard(goodwill, 2_000);
+        Waits.await().until(() -> shop.call("open_refund_form", goodwill).asLong() == 8_000);
         assertThat(click(goodwill, 10_000).text("code")).isEqualTo("balance_changed");
-        assertThat(click(goodwill, 9_500).status()).isEqualTo(200);
+        assertThat(click(goodwill, 8_000).status()).isEqualTo(200);
 
         String bounced = payment("the refund fails later");
         String key =
@@ -147,7 +147,7 @@ class ReplaceStripeCallIT {
         assertThat(storyByPayment).allSatisfy((payment, story) -> {
             List<Long> due = payment.equals(bounced)
                     ? List.of()
-                    : payment.equals(goodwill) ? List.of(500L, OWED) : List.of(OWED);
+                    : payment.equals(goodwill) ? List.of(2_000L, OWED) : List.of(OWED);
             assertThat(stripe.paidOrPendingAmounts(payment)).as(story).isEqualTo(due);
             assertThat(shop.booked(payment)).as(story).containsExactlyInAnyOrderElementsOf(due);
             assertThat(shop.call("states", payment))
@@ -165,11 +165,11 @@ class ReplaceStripeCallIT {
         "confirm_succeeded, false, 1, succeeded",
         "confirm_succeeded, true,  1, succeeded"
     })
-    void after_operators_decide_a_click_that_equals_a_dashboard_refund_the_shops_books_equal_stripes(
+    void books_equal_stripes_after_a_duplicate_review(
             String resolution, boolean isShopsWebhookLate, int payouts, String state) throws IOException {
         open(codeAfter());
         String cursor = shop.call("fetch_late_results", (Object) null).asString();
-        String payment = payment("30.00 in the dashboard, then a click");
+        String payment = payment("30.00 in the dashboard, then a return");
         shop.call("open_refund_form", payment);
         stripe.refundInDashboard(payment, OWED);
         Waits.await()
@@ -178,8 +178,9 @@ class ReplaceStripeCallIT {
                                 .asLong()
                         == 7_000);
 
-        String key =
-                click(payment, shop.call("open_refund_form", payment).asLong()).text("operation_key");
+        String key = shop.call("refund_return", payment, payment, OWED, "eur")
+                .get("operation_key")
+                .asString();
         awaitState(key, "manual_review");
         assertThat(stripe.paidOrPendingAmounts(payment)).containsExactly(OWED);
         if (!isShopsWebhookLate) {
@@ -345,13 +346,9 @@ class ReplaceStripeCallIT {
         var operators = new OperatorProbe(stack);
         String caller = stack.caller().caller();
         Waits.await().until(() -> operators.inProgress(caller, payment) == 0);
-        JsonNode review = operators.get("/refunds/" + caller + "/" + key).body();
-        String fields = switch (resolution) {
-            case "already_paid" -> ",\"outflow\":" + review.requiredAt("/suspects/0/id");
-            case "confirm_succeeded" ->
-                ",\"provider_refund_id\":\"" + stripe.refundIds(payment).getFirst() + '"';
-            default -> "";
-        };
+        String fields = resolution.equals("confirm_succeeded")
+                ? ",\"provider_refund_id\":\"" + stripe.refundIds(payment).getFirst() + '"'
+                : "";
         Response proposal = operators.propose(caller, key, resolution, fields);
         operators.approve(proposal, operators.effectOf(proposal));
     }

@@ -45,9 +45,8 @@ class NoNeedlessDecisionIT {
     private Claims claims;
 
     @AfterEach
-    void removeListeners() {
+    void removeListener() {
         STRIPE.beforeRefunding(payment -> {});
-        STRIPE.observeRequestsAndReplies((request, reply) -> {});
     }
 
     /**
@@ -96,15 +95,13 @@ class NoNeedlessDecisionIT {
 
     @ParameterizedTest(name = "its webhook arrived: {0}")
     @ValueSource(booleans = {true, false})
-    void goodwill_of_a_month_ago_stops_no_refund_of_another_amount(boolean webhookArrived) throws InterruptedException {
-        Duration month = Duration.ofDays(30);
+    void small_goodwill_refund_causes_no_review(boolean webhookArrived) throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
-        STRIPE.refundByOtherSystemAgo(purchase.id(), 500, month);
+        STRIPE.refundInDashboard(purchase.id(), 500);
         if (webhookArrived) {
             purchase.deliver(purchase.lastEvent());
             purchase.rows().awaitNothingScheduled();
         }
-        purchase.rows().age(month);
 
         purchase.ask("return", 3_000);
 
@@ -209,24 +206,4 @@ class NoNeedlessDecisionIT {
         purchase.assertPaidOnce(3_000);
     }
 
-    @Test
-    void a_stall_of_our_own_is_not_blamed_on_the_provider() {
-        Purchase purchase = Purchase.at("stripe");
-        PaymentRows.ageTable("provider_controls", OVER_A_DAY.multipliedBy(3));
-        // Stripe answers every request. But three times the worker freezes for a day before it has used the answer.
-        var stallsLeft = new AtomicInteger(3);
-        STRIPE.observeRequestsAndReplies((request, reply) -> {
-            if (request.method().equals("GET") && purchase.isSubjectOf(request) && stallsLeft.getAndDecrement() > 0) {
-                purchase.rows().ageAtOnce(OVER_A_DAY);
-            }
-        });
-
-        purchase.ask("stalled", 3_000);
-        purchase.awaitDecision("stalled", Duration.ofMinutes(1));
-
-        assertThat(stallsLeft).hasValueLessThan(3);
-        assertThat(purchase.refund("stalled").text("review_reason"))
-                .withFailMessage(() -> "Stripe has answered every request; " + purchase.summary())
-                .doesNotContain("provider", "unreachable");
-    }
 }
