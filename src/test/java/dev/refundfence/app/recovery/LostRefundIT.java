@@ -91,6 +91,7 @@ class LostRefundIT {
                             .get(0, Long.class);
                     TABLES_OF_A_REFUND.forEach(table -> sql.execute("DELETE FROM " + table + " WHERE job_id = ?", job));
                     sql.execute("DELETE FROM refund_jobs WHERE id = ?", job);
+                    sql.execute("DELETE FROM operation_keys WHERE operation_key = ?", key);
                     sql.execute("UPDATE payments SET refunded_minor = 0 WHERE payment_id = ?", key);
                     return sql.execute("DELETE FROM heartbeats");
                 });
