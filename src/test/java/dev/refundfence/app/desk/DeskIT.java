@@ -110,7 +110,7 @@ class DeskIT {
         assertThat(scene.shop.state("desk-both")).isEqualTo("failed");
         assertThat(scene.moved("desk-both")).isEmpty();
 
-        scene.shop.refunds().request(new NewRefund("desk-anew", "pay-desk-both", new Money(700, "EUR")));
+        scene.shop.refunds().request(new NewRefund("desk-anew", "pay-desk-both", new Money(800, "EUR")));
         scene.shop.awaitState("desk-anew", "succeeded");
         assertThat(ann.open(scene.page("refund", "desk-both"))
                         .unfold("Decide")
@@ -118,7 +118,7 @@ class DeskIT {
                         .assertAccessible()
                         .text())
                 .contains(
-                        "Possibly paid already", "€7.00 · desk-anew · refunded", "Not possible now Pay it another way");
+                        "Possibly paid already", "for desk-anew €8.00", "Not possible now Pay it another way");
         decide(ann, "Both are owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
         ann.open(scene.page("refund", "desk-both")).unfold("Record a payment by another way");
