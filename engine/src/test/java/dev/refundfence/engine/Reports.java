@@ -1,5 +1,11 @@
 package dev.refundfence.engine;
 
+import dev.refundfence.core.Money;
+
+import java.util.List;
+
+import dev.refundfence.provider.Dispute;
+
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.types.ReportSource;
@@ -24,6 +30,22 @@ public final class Reports {
 
     public static void prove(StoreFixture store, ReportedRefund told) {
         deliver(store, null, told, true);
+    }
+
+    /** Proves that support has refunded this much of the payment in the provider's dashboard. Returns the provider's id of that refund. */
+    public static String dashboardRefund(StoreFixture store, String paymentId, long amountMinor) {
+        String id = "dashboard-" + UUID.randomUUID();
+        var amount = new Money(amountMinor, "EUR");
+        prove(store, new ReportedRefund(id, List.of("debit-" + paymentId), amount, ReportedRefund.Status.SUCCEEDED));
+        return id;
+    }
+
+    /** Reports the status of the payment's one dispute. */
+    public static void dispute(StoreFixture store, String paymentId, Dispute.Status status, long amountMinor) {
+        var dispute = new Dispute(
+                "dp-" + paymentId, List.of("debit-" + paymentId), status, new Money(amountMinor, "EUR"), null);
+        new EvidenceInbox(store.transactions)
+                .store(webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false), dispute);
     }
 
     /** {@code providerKey}: our idempotency key, if the webhook has it; may be null. */

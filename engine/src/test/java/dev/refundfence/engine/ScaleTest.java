@@ -143,7 +143,7 @@ class ScaleTest {
         Map<String, Runnable> lists = new LinkedHashMap<>();
         lists.put("approvals", () -> work.awaitingDecision(Reviews.HELD_APPROVAL, null, null, PAGE));
         lists.put("reviews", () -> work.awaitingDecision(null, null, null, PAGE));
-        lists.put("reviews of a rare reason", () -> work.awaitingDecision("request_altered", null, null, PAGE));
+        lists.put("reviews of a rare reason", () -> work.awaitingDecision("fix_and_resend", null, null, PAGE));
         lists.put("recent orphans", () -> reviews.recentOrphans(PAGE));
         lists.put("waiting events", () -> events.waiting(null, PAGE));
         lists.put("dead events", () -> events.dead(null, PAGE));
@@ -216,10 +216,10 @@ class ScaleTest {
     @Test
     void rare_reason_is_not_hidden_by_thousands_of_older_entries() {
         store.asOwner(
-                "UPDATE refund_jobs SET review_reason = 'request_altered', waits_for = 'review_request_altered' WHERE operation_key = 'unknown-b-999'");
+                "UPDATE refund_jobs SET review_reason = 'fix_and_resend', waits_for = 'review_fix_and_resend' WHERE operation_key = 'unknown-b-999'");
 
-        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("request_altered", 1L);
-        assertThat(new WorkList(store.transactions).page("request_altered", WorkList.SortOrder.AGE, 0, PAGE))
+        assertThat(new BacklogCounts(store.transactions).read().reviews()).containsEntry("fix_and_resend", 1L);
+        assertThat(new WorkList(store.transactions).page("fix_and_resend", WorkList.SortOrder.AGE, 0, PAGE))
                 .hasSize(1);
     }
 

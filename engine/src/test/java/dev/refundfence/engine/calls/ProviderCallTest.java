@@ -230,15 +230,18 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_differs_from_the_row_is_never_sent_and_goes_to_an_operator() {
+    void altered_request_is_never_sent_and_ends_in_review() {
         Fence fence = store.held();
-        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
+        long job = fence.jobId();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
 
         worker.sendAndWrite(fence);
+        store.rows.goesBy(job, "25 HOUR");
+        worker.sendAndWrite(store.claimed(job));
 
         assertThat(provider.requests()).isEmpty();
-        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
-        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.FIX_AND_RESEND);
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.FIX_AND_RESEND);
     }
 
     @Test

@@ -143,7 +143,7 @@ class ArchetypePropertyTest {
         ProviderOutcome exchange(NextAction action) {
             if (action == SEND && isKeyTooOld()) {
                 history.claimed(SEND, now);
-                return new Unknown("key_too_old");
+                return new Unknown("look_up_first");
             }
             ProviderOutcome outcome = action == SEND ? provider.send(now) : provider.lookUp(now);
             // Only a reply becomes an observation, and a worker may die before it stores its call result.

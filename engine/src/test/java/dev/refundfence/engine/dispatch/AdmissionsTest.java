@@ -181,20 +181,19 @@ class AdmissionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "false, false, 0, 1",
-        "false, false, 11, 3",
-        "true, false, 0, 2",
-        "true, true, 0, 5",
+        "false, false, 3",
+        "true, false, 2",
+        "true, true, 5",
     })
     void a_send_reserves_a_permit_for_each_request_that_it_is_expected_to_make(
-            boolean readsPayment, boolean hasEarlierRefund, int minutesWaited, int permits) {
+            boolean readsPayment, boolean hasEarlierRefund, int permits) {
         String payment = store.payment();
         if (hasEarlierRefund) {
             Fence earlier = store.claimed(store.accepted(payment));
             store.conclude(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
         }
         store.accepted(payment);
-        store.asOwner("UPDATE refund_jobs SET created_at = created_at - INTERVAL " + minutesWaited + " MINUTE");
+        
         ProviderContract contract = CONTRACT.with(
                         new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
                 .with(new LookupPromise(

@@ -1,5 +1,11 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.provider.ReportedRefund;
+
+import dev.refundfence.engine.Reports;
+
+import dev.refundfence.provider.Dispute;
+
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -196,36 +202,91 @@ class FencedCallsTest {
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
+
     @ParameterizedTest
-    @CsvSource({"0, 6, ", "0, 13, STALLED"})
-    void claim_may_grow_older_by_one_request_while_its_payment_is_read(int before, int during, StopReason reason) {
-        ProviderContract reading = StoreFixture.CONTRACT
-                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
-                .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
-        FencedCalls calls = new FencedCalls(
-                store.transactions, any -> reading, StoreFixture::account, FencedCalls.MAX_DELAY_AFTER_CLAIM);
+    @CsvSource({"6, begun", "13, stalled"})
+    void payment_read_extends_the_time_to_begin_by_one_request(int seconds, String result) {
+        FencedCalls calls = readingCalls(FencedCalls.MAX_DELAY_AFTER_CLAIM);
         Fence fence = store.held();
-        store.rows.goesBy(fence.jobId(), before + " SECOND");
+        store.rows.goesBy(fence.jobId(), seconds + " SECOND");
 
-        store.rows.goesBy(fence.jobId(), during + " SECOND");
-        Money plenty = new Money(Money.MAX_MINOR, store.rows.job(fence.jobId()).getCurrency());
-        var shown = new PaymentRead.Described(plenty, null, false, PaymentRead.RefundCoverage.EXPLAINED);
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, shown, 0, send -> "request");
-
-        assertThat(answer instanceof Refused refused ? refused.reason() : null).isEqualTo(reason);
+        assertThat(AnswerWord.of(StoreFixture.begin(calls, fence, NextAction.SEND))).isEqualTo(result);
     }
 
     @Test
-    void send_does_not_begin_unless_the_lease_also_covers_the_read() {
-        Duration most = Duration.ofSeconds(9);
-        ProviderContract slow = StoreFixture.CONTRACT
-                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
-                .with(new ProviderContract.HttpLimits(most, most, 1));
-        FencedCalls calls =
-                new FencedCalls(store.transactions, any -> slow, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
+    void send_needs_a_payment_read() {
+        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
 
         assertThat(calls.begin(store.held(), NextAction.SEND, PaymentRead.NOT_READ, 0, send -> "request"))
                 .satisfies(AnswerWord.stoppedBy(StopReason.STALLED));
+    }
+
+    @Test
+    void no_read_is_prepared_without_a_claim_or_a_list_of_refunds() {
+        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
+        Fence fence = store.held();
+        assertThat(calls.prepareRead(fence)).isNotNull();
+        assertThat(store.calls.prepareRead(fence)).isNull();
+
+        store.takenOver(fence);
+
+        assertThat(calls.prepareRead(fence)).isNull();
+    }
+
+    @Test
+    void prepared_read_expects_only_confirmed_refunds() {
+        String payment = store.payment();
+        Fence paid = store.claimed(store.accepted(payment));
+        store.conclude(paid, NextAction.SEND, StoreFixture.succeeded(paid));
+        Fence fence = store.claimed(store.accepted(payment));
+        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
+        assertThat(calls.prepareRead(fence).query().knownRefundedMinor()).isEqualTo(1_500);
+
+        Reports.dashboardRefund(store, payment, 200);
+        Reports.hint(
+                store,
+                new ReportedRefund(
+                        "rumor", List.of("debit-" + payment), new Money(30, "EUR"), ReportedRefund.Status.SUCCEEDED));
+
+        assertThat(calls.prepareRead(fence).query().knownRefundedMinor()).isEqualTo(1_700);
+    }
+
+    @Test
+    void payment_change_during_the_read_causes_another_read() {
+        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
+        Fence fence = store.held();
+        long job = fence.jobId();
+        FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
+        PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
+        Reports.dispute(store, store.rows.job(job).getPaymentId(), Dispute.Status.LOST, 100);
+
+        assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
+                .isEqualTo(new Refused(StopReason.STALLED, "the payment has changed since it was read"));
+        assertThat(store.writes.write(fence).refund().nextAction()).isEqualTo(NextAction.SEND);
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+
+        store.rows.isDue(job);
+        assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND)).isInstanceOf(Begun.class);
+    }
+
+    @Test
+    void dashboard_refund_during_the_read_stops_the_send() {
+        FencedCalls calls = readingCalls(StoreFixture.BEGIN_WITHIN);
+        Fence fence = store.held();
+        FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
+        PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
+        Reports.dashboardRefund(store, store.rows.job(fence.jobId()).getPaymentId(), 1_500);
+
+        assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
+                .satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
+    }
+
+    /** For a provider that can show a payment, and whose requests take up to seven seconds. */
+    private static FencedCalls readingCalls(Duration beginWithin) {
+        ProviderContract reading = StoreFixture.CONTRACT
+                .with(new ProviderContract.Capabilities(false, true, Map.of(), true))
+                .with(new ProviderContract.HttpLimits(Duration.ofSeconds(3), Duration.ofSeconds(4), 1));
+        return new FencedCalls(store.transactions, any -> reading, StoreFixture::account, beginWithin);
     }
 
     @Test

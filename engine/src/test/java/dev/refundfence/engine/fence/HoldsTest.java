@@ -1,5 +1,11 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.refund.ValidRefundRequest;
+
+import dev.refundfence.engine.types.Requester;
+
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static dev.refundfence.provider.Dispute.Status.LOST;
 import static dev.refundfence.provider.Dispute.Status.OPEN;
 import static dev.refundfence.provider.Dispute.Status.WON;
@@ -97,20 +103,44 @@ class HoldsTest {
     }
 
     @Test
-    void lost_dispute_fails_the_refund_that_waited_although_it_would_fit_and_is_a_suspect_of_a_later_one() {
-        report(OPEN);
-        report(LOST);
+    void whole_lost_dispute_ends_the_refund_as_paid_another_way() {
+        Reports.dispute(store, payment, OPEN, 10_000);
+        Reports.dispute(store, payment, LOST, 10_000);
         assertThat(store.rows.dueLane(job)).isEqualTo(Lane.SINGLE);
 
         Fence fence = store.claimed(job);
         assertThat(store.begin(fence, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
-        store.writes.write(fence);
+        assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
 
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
+        assertThat(store.rows.events(job)).endsWith("refund.paid_another_way");
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
-        assertThat(store.begin(store.claimed(store.accepted(payment)), NextAction.SEND))
-                .extracting("reason")
-                .isEqualTo(StopReason.POSSIBLE_DUPLICATE);
+        assertThat(store.rows.openCases(payment)).isEmpty();
+    }
+
+    /** The refund is for 15.00 of 100.00. */
+    @ParameterizedTest
+    @CsvSource({"749, begun", "750, possible_duplicate", "9999, exceeds_refundable"})
+    void partial_lost_dispute_is_external_money(long lostMinor, String result) {
+        Reports.dispute(store, payment, OPEN, lostMinor);
+        Reports.dispute(store, payment, LOST, lostMinor);
+
+        assertThat(AnswerWord.of(store.begin(store.claimed(job), NextAction.SEND))).isEqualTo(result);
+    }
+
+    @Test
+    void whole_lost_dispute_opens_no_case_for_two_requesters() {
+        ValidRefundRequest atDesk = StoreFixture.request(payment, 500);
+        store.acceptances.accept(atDesk, new Requester.Operator("ann"));
+        Reports.dispute(store, payment, LOST, 10_000);
+
+        for (long refund : List.of(job, store.rows.jobId(atDesk.key()))) {
+            Fence fence = store.claimed(refund);
+            store.begin(fence, NextAction.SEND);
+            assertThat(store.writes.write(fence).refund().state()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
+        }
+
+        assertThat(store.rows.openCases(payment)).isEmpty();
     }
 
     @ParameterizedTest
@@ -138,9 +168,9 @@ class HoldsTest {
         store.write(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Decision.Explanation.because("resend")));
 
-        report(OPEN);
+        Reports.dispute(store, payment, OPEN, 10_000);
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
-        report(LOST);
+        Reports.dispute(store, payment, LOST, 10_000);
 
         Fence resend = store.claimed(job);
         assertThat(store.begin(resend, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.DISPUTE_LOST));
@@ -179,10 +209,7 @@ class HoldsTest {
     }
 
     private void report(Dispute.Status status) {
-        new EvidenceInbox(store.transactions)
-                .store(
-                        Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, false),
-                        new Dispute("dp-1", List.of("debit-" + payment), status, new Money(1_500, "EUR"), null));
+        Reports.dispute(store, payment, status, 1_500);
     }
 
     @Test

@@ -67,8 +67,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String begin(Operation.Holder holder) {
-        BeginAnswer answer = session.calls.begin(
-                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        BeginAnswer answer = StoreFixture.begin(session.calls, fence(holder), kind(holder));
         return AnswerWord.of(answer);
     }
 

@@ -1,5 +1,9 @@
 package dev.refundfence.engine.fence;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
+import dev.refundfence.engine.AnswerWord;
+
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
@@ -272,17 +276,15 @@ class TopUpTest {
         assertThat(key(job)).isEqualTo(first);
     }
 
-    @Test
-    void money_that_has_left_the_payment_meanwhile_stops_the_released_refund() {
-        long job = waiting(failed("pr-1"));
-        List<String> payment = List.of("debit-" + store.rows.job(job).getPaymentId());
-        Reports.prove(
-                store,
-                new ReportedRefund("by-hand", payment, new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED));
+    @ParameterizedTest
+    @CsvSource({"1500, true", "1500, false", "1000, true"})
+    void top_up_does_not_send_a_refund_that_support_has_replaced(long replacedMinor, boolean wasDeclined) {
+        long job = waiting(wasDeclined ? NO_MONEY : failed("pr-1"));
+        Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), replacedMinor);
         release();
 
         Fence sender = store.claimed(job);
-        assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(begin(sender, SEND)).satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
         writes.write(sender);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
@@ -345,7 +347,7 @@ class TopUpTest {
     }
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        return StoreFixture.begin(calls, fence, kind);
     }
 
     private void topUp() {

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.fence;
 
+import dev.refundfence.provider.Dispute;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
@@ -73,10 +75,7 @@ class TransitionsTest {
         }
 
         assertThat(store.rows.transitions(job))
-                .filteredOn(record -> record.getCause().equals(row.cause()))
-                .singleElement()
-                .satisfies(record -> {
-                    assertThat(record.getFromState()).isEqualTo(row.from());
+                .filteredOn(record -> record.getCause() == row.cause() && record.getFromState() == row.from()).singleElement().satisfies(record -> {
                     assertThat(record.getToState()).isEqualTo(row.to());
                     assertThat(record.getAttempt())
                             .isEqualTo(store.rows.job(job).getAttempt());
@@ -95,9 +94,9 @@ class TransitionsTest {
             case COMPLETED -> completed(store.sending());
             case RESCHEDULED -> rescheduled(store.sending());
             case FAILED -> failed(store.refused());
-            case DISPUTE_LOST -> throw new UnsupportedOperationException("TODO");
+            case DISPUTE_LOST -> chargedBack(store.accepted());
             case REVIEW -> reviewed(store.sending());
-            case CANCELLED -> cancelled(row.from() == RefundState.READY ? store.accepted() : in(row.from()));
+            case CANCELLED -> row.from() == null ? cancelledBeforeRequest() : cancelled(in(row.from()));
             case DATA_LOSS -> afterDataLoss(store.accepted());
             case REOPENED -> store.reopened(store.inReview().jobId());
             case LOOK_UP_AGAIN, SEND_AGAIN ->
@@ -149,8 +148,9 @@ class TransitionsTest {
             case FAILED -> store.closedAsFailed().jobId();
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
             case CANCELLED -> cancelled(store.accepted());
-            case PAID_ANOTHER_WAY -> withoutItsMoney(RefundState.FAILED);
-            case READY, RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+            case PAID_ANOTHER_WAY -> notPaidAfterAll();
+ case READY -> store.accepted();
+ case RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
         };
         store.rows.sendsWereBegun(job, "2 HOUR");
         return job;
@@ -176,11 +176,32 @@ class TransitionsTest {
             prove(job, "another-" + job, store.payment(), Status.SUCCEEDED);
             return job;
         }
-        long job = in(state);
-        if (state.isClosed()) {
-            prove(alreadyPaid(job), "outside-" + job, store.rows.job(job).getPaymentId(), Status.FAILED);
-        }
+        return in(state);
+    }
+
+    /** Operators have answered "already paid" because of a dashboard refund, which has since failed. */
+    private static long notPaidAfterAll() {
+        long job = in(RefundState.MANUAL_REVIEW);
+        String payment = store.rows.job(job).getPaymentId();
+        String id = Reports.dashboardRefund(store, payment, 1_500);
+        decided(job, Resolution.ALREADY_PAID, Details.NONE);
+        prove(job, id, payment, Status.FAILED);
         return job;
+    }
+
+    private static long chargedBack(long job) {
+        Reports.dispute(store, store.rows.job(job).getPaymentId(), Dispute.Status.LOST, 10_000);
+        Fence fence = store.claimed(job);
+        store.begin(fence, NextAction.SEND);
+        store.writes.write(fence);
+        return job;
+    }
+
+    private static long cancelledBeforeRequest() {
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        store.cancels.cancel(request.key());
+        store.acceptances.accept(request);
+        return store.rows.jobId(request.key());
     }
 
     private static long paidAnotherWay(RefundState from) {
@@ -209,22 +230,21 @@ class TransitionsTest {
     }
 
     private static long alreadyPaid(long job) {
-        return decided(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspectOf(job)));
+        refundInDashboard(job);
+return decided(job, Resolution.ALREADY_PAID, Details.NONE);
     }
 
     private static long bothOwed() {
         long job = store.accepted();
-        suspectOf(job);
+        refundInDashboard(job);
         Fence fence = store.claimed(job);
         store.begin(fence, NextAction.SEND);
         store.writes.write(fence);
         return decided(job, Resolution.BOTH_OWED, Details.NONE);
     }
 
-    /** Makes a refund outside, and returns the id of its outflow. */
-    private static long suspectOf(long job) {
-        prove(job, "outside-" + job, store.rows.job(job).getPaymentId(), Status.SUCCEEDED);
-        return store.rows.outflow("outside-" + job).getId();
+    private static void refundInDashboard(long job) {
+        Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), 1_500);
     }
 
     private static void prove(long job, String id, String payment, Status status) {

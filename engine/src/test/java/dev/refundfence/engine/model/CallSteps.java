@@ -74,7 +74,7 @@ final class CallSteps {
             worker.forget();
         } else {
             row.needsLookUp =
-                    refusal.equals(StopReason.LOOK_UP_FIRST.word()) || refusal.equals(StopReason.LOOK_UP_FIRST.word());
+                    refusal.equals(StopReason.LOOK_UP_FIRST.word());
             worker.goesToWrite();
         }
     }

@@ -182,7 +182,7 @@ enum Guard {
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.CANCEL),
-            "A cancellation is refused once any send has begun.",
+            "A cancellation is rejected while any send may have paid.",
             "A refund is cancelled while its request is in flight."),
     RESERVED_IN_ONE_STATEMENT(
             Violation.OVER_CAPTURED,

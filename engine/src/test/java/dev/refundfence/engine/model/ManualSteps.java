@@ -25,10 +25,10 @@ final class ManualSteps {
         }
     }
 
-    /** A cancellation requires, under the lock, that the refund is idle and no send has begun. */
+    /** A cancellation requires, under the lock, that the refund is idle and no send can have paid it. */
     private void cancel(World world, Choices<World> choices) {
-        boolean unsent = !world.everSent() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
-        if (isIdleAndUnpaid(world.job) && unsent) {
+        boolean unpaid = !world.maySendHavePaid() || !setting.keeps(Guard.CANCEL_LOOKS_FOR_SENDS);
+        if (isIdleAndUnreported(world) && unpaid) {
             choices.fault(Fault.CANCEL, () -> "the customer cancels the refund", next -> {
                 next.trace.add(World.OUTSIDE, Operation.Cancel::new, () -> "Cancelled");
                 cancelled(next);
@@ -36,16 +36,18 @@ final class ManualSteps {
         }
     }
 
-    static boolean isIdleAndUnpaid(Job job) {
-        return job.state == RefundState.READY || (job.state == RefundState.MANUAL_REVIEW && !job.hasCountingOutflow());
+    /** Whether no worker holds the open refund, and no report says that it may be paid. */
+    static boolean isIdleAndUnreported(World world) {
+        Job job = world.job;
+        return (job.state == RefundState.READY || job.state == RefundState.MANUAL_REVIEW)
+                && world.unread == 0
+                && !job.hasCountingOutflow();
     }
 
     void cancelled(World world) {
         world.job.enter(RefundState.CANCELLED);
         world.job.reserved = 0;
-        if (setting.keeps(Guard.EVERY_WRITE_APPLIES_EVIDENCE)) {
-            world.unread = 0;
-        }
+        
     }
 
     private static String describeView(World world) {
@@ -131,7 +133,7 @@ final class ManualSteps {
                 job.reserved = 0;
             }
             case PAID_ANOTHER_WAY -> {
-                job.enter(job.state == RefundState.RETURNED ? RefundState.RETURNED : RefundState.FAILED);
+                job.enter(RefundState.PAID_ANOTHER_WAY);
                 job.reserved = 0;
                 job.paidAnotherWay = true;
             }

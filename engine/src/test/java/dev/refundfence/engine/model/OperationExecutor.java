@@ -85,8 +85,8 @@ final class OperationExecutor {
     }
 
     private static String resultOfCancel(World world) {
-        boolean sent = world.everSent();
-        boolean idle = ManualSteps.isIdleAndUnpaid(world.job);
+        boolean sent = world.maySendHavePaid();
+        boolean idle = ManualSteps.isIdleAndUnreported(world);
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
             case SUCCEEDED, FAILED, RETURNED, PAID_ANOTHER_WAY -> "Closed";

@@ -45,8 +45,8 @@ enum RaceStart {
     RECLAIMED,
     /** As reclaimed, and the lease of claim 3 is over. */
     RECLAIMED_TOO_LONG,
-    /** As reopened, of a refund that was never sent. */
-    REOPENED_UNSENT;
+    /** As review, of a refund that was never sent. */
+    REVIEW_UNSENT;
 
     static RaceStart of(String words) {
         return valueOf(words.toUpperCase(Locale.ROOT).replace(' ', '_'));
@@ -76,7 +76,7 @@ enum RaceStart {
             case RECLAIMED_TOO_LONG ->
                 leaseIsOver(
                         store, store.claimed(reopened(store, store.inReview())).jobId());
-            case REOPENED_UNSENT -> reopened(store, store.toReview(store.held()));
+            case REVIEW_UNSENT -> proposed(store, store.toReview(store.held())).jobId();
         };
     }
 

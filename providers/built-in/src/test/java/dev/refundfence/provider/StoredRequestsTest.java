@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A request that an earlier version has stored is resent only if this version gives the same bytes. Otherwise its refund goes to review as
- * {@code request_altered}, so never change these texts.
+ * {@code request_invalid}, so never change these texts.
  */
 class StoredRequestsTest {
 

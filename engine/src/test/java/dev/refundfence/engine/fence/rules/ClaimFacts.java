@@ -21,20 +21,4 @@ public final class ClaimFacts {
         return wait;
     }
 
-    /** An open refund of a caller. */
-    public static PaymentBooks.Refund unsent(long id, long amountMinor) {
-        return new PaymentBooks.Refund(
-                id,
-                "this",
-                amountMinor,
-                Requester.SHOP,
-                0,
-                RefundState.RUNNING,
-                false,
-                false,
-                null,
-                false,
-                false,
-                null);
-    }
 }

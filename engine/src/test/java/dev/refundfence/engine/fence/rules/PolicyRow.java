@@ -220,22 +220,23 @@ enum PolicyRow {
             too little left, but a send is open | send 0 unknown, look-up 3600 not_found, claim-send 4000 | exceeds | usual | 11200 | review outcome_unknown
             disputed, but a send is open       | send 0 unknown, look-up 3600 not_found, send 4000 not_sent | disputed | usual | 11200 | review outcome_unknown
             """),
-    NOT_SENT_ALTERED("NotSent", "the stored send request does not match the refund", "review request_altered", """
-            at once | claim-send 0 | altered | usual | 1 | review request_altered
+    NOT_SENT_INVALID(
+            "NotSent", "the request cannot be built, or does not match the refund: retry", "reschedule send", """
+            at first | claim-send 0 | invalid | usual | 1 | reschedule send 1.0s
             """),
-    NOT_SENT_TRANSFER(
+    NOT_SENT_PROPOSAL(
             "NotSent",
-            "a proposal of `paid_another_way` is neither approved nor dismissed",
-            "review transfer_unapproved",
+            "an operator's decision awaits its approval",
+            "review decision_unapproved",
             """
-            at once | send 0 unknown, look-up 3600 not_found, claim-send 4000 | transfer | usual | 4001 | review transfer_unapproved
+            at once | send 0 unknown, look-up 3600 not_found, claim-send 4000 | proposal | usual | 4001 | review decision_unapproved
             """),
     NOT_SENT_DISPUTE_LOST(
             "NotSent",
-            "a dispute was lost since the refund was accepted, and no send is open or all were declined",
-            "fail dispute_lost",
+            "lost disputes have taken the whole payment, and no send is open or all were declined",
+            "paid another way",
             """
-            at once | send 0 not_sent, claim-send 1 | lost | usual | 2 | fail dispute_lost
+            at once | send 0 not_sent, claim-send 1 | lost | usual | 2 | paid another way
             """),
     NOT_SENT_EXCEEDS(
             "NotSent",
@@ -245,21 +246,21 @@ enum PolicyRow {
             at once           | claim-send 0                  | exceeds | usual | 1 | review exceeds_refundable
             after a refusal   | send 0 declined, claim-send 1 | exceeds | usual | 2 | review exceeds_refundable
             """),
-    NOT_SENT_OUTSIDE(
-            "NotSent", "a refund made elsewhere may have paid the same debt", "review possible_duplicate", """
-            at once  | claim-send 0                 | outside | usual | 1 | review possible_duplicate
-            a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | outside | usual | 4001 | review possible_duplicate
+    NOT_SENT_DUPLICATE(
+            "NotSent", "the refund is a possible duplicate", "review possible_duplicate", """
+            at once  | claim-send 0                 | duplicate | usual | 1 | review possible_duplicate
+            a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | duplicate | usual | 4001 | review possible_duplicate
             """),
     NOT_SENT_CURRENCY(
             "NotSent", "the provider took the payment in another currency", "fail payment_currency_differs", """
             at once | claim-send 0 | currency | usual | 1 | fail payment_currency_differs
             """),
-    NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review captured_less", """
-            at once | claim-send 0 | less | usual | 1 | review captured_less
+    NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review check_payment", """
+            at once | claim-send 0 | less | usual | 1 | review check_payment
             """),
     NOT_SENT_UNSUPPORTED(
-            "NotSent", "the payment is of a kind that is not supported", "review payment_unsupported", """
-            at once | claim-send 0 | unsupported | usual | 1 | review payment_unsupported
+            "NotSent", "the payment is of a kind that is not supported", "review check_payment", """
+            at once | claim-send 0 | unsupported | usual | 1 | review check_payment
             """),
     NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review fix_and_resend", """
             at once | claim-send 0 | no_payment | usual | 1 | review fix_and_resend
@@ -310,8 +311,9 @@ enum PolicyRow {
             """
             disputed to the end | claim-send 0 | disputed | usual | 7200 | review payment_disputed
             """),
-    NOT_SENT_TOO_LONG("NotSent", "`unknown-for` has passed, no send is open", "review provider_unreachable", """
-            limit reached  | send 0 not_sent | not_sent | usual | 7200 | review provider_unreachable
+    NOT_SENT_TOO_LONG("NotSent", "`unknown-for` has passed, no send is open", "review fix_and_resend", """
+            limit reached  | send 0 not_sent | not_sent | usual | 7200 | review fix_and_resend
+            the request stays invalid | claim-send 0 | invalid | usual | 7200 | review fix_and_resend
             """),
     UNKNOWN_SEND("Unknown", "after a send: look up after `visibility-delay`", "reschedule reconcile", """
             after a send: when it can be seen | send 0 unknown | unknown | usual | 1 | reschedule reconcile 60.0s
@@ -371,10 +373,10 @@ enum PolicyRow {
     NOTHING_SENT_TOO_LONG(
             "NotFound, or no look-up exists",
             "no send is open, and our own workers have stalled for `unknown-for`",
-            "review internal_error",
+            "review fix_and_resend",
             """
-            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7200, look-up 7259 not_found | not_found | usual | 7260 | review internal_error
-            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review internal_error
+            limit reached                             | claim-send 0, look-up 60 not_found, claim-send 7200, look-up 7259 not_found | not_found | usual | 7260 | review fix_and_resend
+            limit reached where no look-up exists     | claim-send 0, claim-look-up 60, claim-send 61, claim-look-up 7200           | unknown   | blind | 7260 | review fix_and_resend
             """),
     NOT_FOUND_UNCONFIRMED(
             "NotFound",
@@ -462,7 +464,7 @@ enum PolicyRow {
             no resend is allowed | send 0 unknown, look-up 60.000001 not_found, look-up 360.000001 not_found | not_found | nothing | 361 | reschedule reconcile 3239.0s
             another amount | send 0 unknown, look-up 60 mismatch | mismatch | usual | 61 | reschedule reconcile 3539.0s
             the last look-up began too early | send 0 unknown, look-up 3599 mismatch | mismatch | usual | 3601 | reschedule reconcile 1.0s
-            other money stops the resend | send 0 unknown, claim-send 400 | outside | usual | 401 | reschedule reconcile 3199.0s
+            other money stops the resend | send 0 unknown, claim-send 400 | duplicate | usual | 401 | reschedule reconcile 3199.0s
             the resend was stopped to the end | send 0 unknown, claim-send 400 | exceeds | usual | 7600 | reschedule reconcile 1.0s
             """);
 

@@ -121,11 +121,11 @@ class RefundPolicyTest {
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
-            case "altered" -> new NotSent(StopReason.REQUEST_INVALID);
+            case "invalid" -> new NotSent(StopReason.REQUEST_INVALID);
             case "disputed" -> new NotSent(StopReason.DISPUTED);
-            case "transfer" -> new NotSent(StopReason.DECISION_UNAPPROVED);
+            case "proposal" -> new NotSent(StopReason.DECISION_UNAPPROVED);
             case "lost" -> new NotSent(StopReason.DISPUTE_LOST);
-            case "outside" -> new NotSent(StopReason.POSSIBLE_DUPLICATE);
+            case "duplicate" -> new NotSent(StopReason.POSSIBLE_DUPLICATE);
             case "exceeds" -> new NotSent(StopReason.EXCEEDS_REFUNDABLE);
             case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
@@ -148,7 +148,7 @@ class RefundPolicyTest {
             case Decision.Complete complete -> "complete " + complete.providerRefundId();
             case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
             case Decision.Fail fail -> "fail " + fail.code();
-            case Decision.PaidByChargeback paid -> "paid by chargeback";
+            case Decision.PaidByChargeback paid -> "paid another way";
             case Decision.ManualReview review -> "review " + review.reason().word();
         };
     }

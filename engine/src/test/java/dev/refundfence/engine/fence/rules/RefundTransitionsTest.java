@@ -38,7 +38,7 @@ class RefundTransitionsTest {
     }
 
     @Test
-    void a_refund_that_was_not_stored_can_only_be_accepted_or_refused() {
+    void new_refund_cannot_be_completed() {
         assertThatThrownBy(() -> RefundTransitions.require(null, TransitionCause.COMPLETED))
                 .hasMessage("no transition from nothing by completed");
     }
@@ -76,7 +76,7 @@ class RefundTransitionsTest {
         String ofState = told ? "refund." + row.to().word() : null;
         String expected = switch (row.cause()) {
             case ACCEPTED -> "refund.accepted";
-            case MANUAL_PAYOUT, ALREADY_PAID, DISPUTE_LOST -> "refund.paid_another_way";
+            
             case DECLARED -> null;
             default -> ofState;
         };

@@ -30,44 +30,46 @@ import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A refund of 30, and what is known when it is about to be sent. "Before" and "after" refer to its acceptance. */
+/** A refund of 30 of a payment of 100, and what is known when it is about to be sent. */
 class SendRulesTest {
     private static final long REFUND = 1;
-    private static final long OTHER = 2;
-    private static final Instant ACCEPTED = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Instant BEFORE = ACCEPTED.minusSeconds(60);
-    private static final Instant AFTER = ACCEPTED.plusSeconds(60);
+    private static final Money CAPTURED = new Money(100, "EUR");
+    private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            nothing                                 |                     |
-            paused                                  | PAUSED              |
-            paused, disputed                        | PAUSED              | DISPUTED
-            lost after, unapproved, disputed        | DISPUTE_LOST        |
-            lost before                             | POSSIBLE_DUPLICATE    |
-            unapproved, disputed                    | NOT_APPROVED        | APPROVAL
-            disputed, transfer                      | DISPUTED            | DISPUTED
-            transfer, exceeded                      | TRANSFER_UNAPPROVED |
-            exceeded, hint of 5 before              | OTHER_MONEY_UNCONFIRMED    |
-            exceeded, 30 before                     | EXCEEDS_REFUNDABLE  |
-            exceeded, 30 before, both owed          | EXCEEDS_REFUNDABLE  |
-            hint of 5 before                        | OTHER_MONEY_UNCONFIRMED    |
-            hint of 5 after, 30 before              | OTHER_MONEY_UNCONFIRMED    |
-            5 before                                |                     |
-            5 before, another ended unpaid          | POSSIBLE_DUPLICATE    |
-            5 after                                 | POSSIBLE_DUPLICATE    |
-            30 before, old key                      | POSSIBLE_DUPLICATE    |
-            30 before, both owed                    |                     |
-            30 before, 5 after, both owed           | POSSIBLE_DUPLICATE    |
-            reversed 30 after                       |                     |
-            our other 30 after                      |                     |
-            our other 30 after, another ended unpaid | POSSIBLE_DUPLICATE   |
-            old key                                 | KEY_TOO_OLD         |
+            nothing                        |                         |
+            paused                         | PAUSED                  |
+            paused, disputed               | PAUSED                  | DISPUTED
+            lost 100, unapproved, disputed | DISPUTE_LOST            |
+            lost 60, lost 40               | DISPUTE_LOST            |
+            lost 100, seen 100             | DISPUTE_LOST            |
+            lost 99                        | EXCEEDS_REFUNDABLE      |
+            lost 15                        | POSSIBLE_DUPLICATE      |
+            lost 14                        |                         |
+            lost 14, disputed              | DISPUTED                | DISPUTED
+            lost unknown amount            | EXCEEDS_REFUNDABLE      |
+            unapproved, proposal, disputed | NOT_APPROVED            | APPROVAL
+            proposal, disputed             | DECISION_UNAPPROVED     | DISPUTED
+            disputed, hint 5               | DISPUTED                | DISPUTED
+            transfer 5                     | OTHER_MONEY_UNCONFIRMED |
+            hint 5                         | OTHER_MONEY_UNCONFIRMED |
+            hint 5, dashboard 80           | OTHER_MONEY_UNCONFIRMED |
+            contradicted                   | OTHER_MONEY_UNCONFIRMED |
+            other under way                | OTHER_MONEY_UNCONFIRMED |
+            dashboard 80                   | EXCEEDS_REFUNDABLE      |
+            dashboard 80, seen 80          | EXCEEDS_REFUNDABLE      |
+            dashboard 14                   |                         |
+            dashboard 15                   | POSSIBLE_DUPLICATE      |
+            dashboard 30, seen 30          |                         |
+            dashboard 30, old key          | POSSIBLE_DUPLICATE      |
+            reversed 30                    |                         |
+            old key                        | LOOK_UP_FIRST           |
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
         SendFacts send = facts(
-                facts, new PaymentRead.Described(captured(facts), null, false, RefundCoverage.EXPLAINED), Set.of());
+                facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
 
         Refused refusal = SendRules.findReasonToStop(send);
 
@@ -124,10 +126,22 @@ class SendRulesTest {
         assertThat(refusal == null ? null : refusal.reason()).isEqualTo(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nothing          | []
+            disputed, hint 5 | [DISPUTED, OTHER_MONEY_UNCONFIRMED]
+            dashboard 15     | [POSSIBLE_DUPLICATE]
+            lost 100         | [DISPUTE_LOST, EXCEEDS_REFUNDABLE, POSSIBLE_DUPLICATE]
+            """)
+    void manual_payout_passes_the_rows_about_the_payment(String known, String reasons) {
+        PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
+
+        assertThat(SendRules.findReasonsToStop(payout).stream().map(Refused::reason).toList()).hasToString(reasons);
+    }
+
     /** The provider has no look-up, and remembers a key for a month. */
     private static SendFacts facts(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
-        Instant now = AFTER.plusSeconds(60);
-        Instant longAgo = now.minus(Duration.ofDays(60));
+        Instant longAgo = NOW.minus(Duration.ofDays(60));
         boolean wasSent = facts.contains("old key");
         var history = new RefundFacts(
                 NextAction.SEND,
@@ -139,43 +153,41 @@ class SendRulesTest {
                 null,
                 null,
                 false);
-        return new SendFacts(
-                now,
+        return new SendFacts(NOW,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
-                new SendFacts.Claim(NextAction.SEND, now, now, Instant.MAX, false),
-                new SendFacts.Refund(history, facts.contains("unapproved"), false, false),
-                new PayoutFacts(
-                        books(facts), books(facts).refund(REFUND), facts.contains("disputed"), false, read, overruled));
+                new SendFacts.Claim(NextAction.SEND, NOW, NOW, Instant.MAX, false),
+                new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal"), false), payout(facts, read, overruled));
     }
 
-    private static Money captured(List<String> facts) {
-        return new Money(facts.contains("exceeded") ? 59 : 100, "EUR");
+    private static PayoutFacts payout(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
+        PaymentBooks books = books(facts);
+        return new PayoutFacts(
+                books, books.refund(REFUND), facts.contains("disputed"), facts.contains("other under way"), read, overruled);
     }
 
-    /** "Both owed" is the operators' answer about the first outflow. */
     private static PaymentBooks books(List<String> facts) {
         List<Outflow> outflows = new ArrayList<>();
+        long seenMinor = 0;
         for (String fact : facts) {
-            if (fact.matches("transfer|.* (before|after)")) {
+            if (fact.startsWith("seen ")) {
+                seenMinor = amount(fact).minor();
+            } else if (fact.matches("(dashboard|hint|lost|reversed|transfer) .*")) {
                 outflows.add(outflow(outflows.size() + 1, fact));
             }
         }
-        boolean unpaid = facts.contains("another ended unpaid");
-        RefundState other = unpaid ? RefundState.FAILED : RefundState.RUNNING;
+        var refund = new PaymentBooks.Refund(
+                REFUND, "this", 30, Requester.SHOP, seenMinor, RefundState.RUNNING, false, false, null, false, false, null);
         return new PaymentBooks(
-                captured(facts),
+                CAPTURED,
                 50,
-                List.of(
-                        ClaimFacts.unsent(REFUND, 30),
-                        new PaymentBooks.Refund(
-                                OTHER, "other", 30, Requester.SHOP, 0, other, true, false, null, false, unpaid, null)),
+                List.of(refund),
                 outflows,
                 PaymentBooks.SummedRefunds.NONE,
-                PaymentBooks.ReadState.NOT_NEEDED);
+                facts.contains("contradicted") ? PaymentBooks.ReadState.AWAITED : PaymentBooks.ReadState.NOT_NEEDED);
     }
 
-    /** From a fact such as "30 before", null, "hint of 5 after" or "lost after". */
+    /** From a fact such as "dashboard 30" or "lost 100". */
     private static Outflow outflow(long id, String fact) {
         String word = fact.replaceAll(" .*", "");
         OutflowKind kind = switch (word) {
@@ -188,10 +200,12 @@ class SendRulesTest {
             case "reversed" -> new OutflowStatus(OutflowState.REVERSED, ReportedRefund.Status.FAILED, false, null);
             default -> new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         };
-        Long pays = Map.of("transfer", REFUND, "our", OTHER).get(word);
+        return new Outflow(id, kind, "re_" + id, null, false, amount(fact), status, ReportSource.EVENT, false, null, NOW, NOW);
+    }
+
+    /** Null if the fact has no number. */
+    private static Money amount(String fact) {
         String digits = fact.replaceAll("\\D", "");
-        Money amount = new Money(digits.isEmpty() ? 10 : Long.parseLong(digits), "EUR");
-        Instant at = fact.endsWith("before") ? BEFORE : AFTER;
-        return new Outflow(id, kind, "re_" + id, pays, false, amount, status, ReportSource.EVENT, false, null, at, at);
+        return digits.isEmpty() ? null : new Money(Long.parseLong(digits), "EUR");
     }
 }

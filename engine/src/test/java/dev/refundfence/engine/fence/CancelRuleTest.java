@@ -1,0 +1,173 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.core.NextAction.RECONCILE;
+import static dev.refundfence.core.NextAction.SEND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Failed;
+import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("service")
+class CancelRuleTest {
+    private static final Declined DECLINED = new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
+    private static final Failed FAILED = new Failed("pr-1", "low", ReviewReason.INSUFFICIENT_BALANCE);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    // This provider keeps no declines under a key, so a declined refund waits in review instead of failing.
+    private final FencedWrites writes = new FencedWrites(
+            store.transactions,
+            "worker",
+            any -> StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(
+                    ProviderContract.Alphabet.LETTERS_AND_DIGITS,
+                    32,
+                    Duration.ofDays(7),
+                    ProviderContract.Resend.REPLAYS_ACCEPTED)));
+
+    private final String payment = store.payment();
+    private final long job = store.accepted(payment);
+
+    static Stream<ProviderOutcome> unpaidOutcomes() {
+        return Stream.of(
+                new ProviderOutcome.NotSent("connection refused"),
+                DECLINED,
+                new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false),
+                new Declined("wrong_account", ReviewReason.FIX_AND_RESEND, false),
+                FAILED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("unpaidOutcomes")
+    void cancels_after_a_send_that_paid_nothing(ProviderOutcome outcome) {
+        send(outcome);
+
+        assertCancels();
+    }
+
+    @Test
+    void cancels_a_possible_duplicate() {
+        Reports.dashboardRefund(store, payment, 1_500);
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        assertThat(writes.write(fence).refund().state()).isEqualTo(RefundState.MANUAL_REVIEW);
+
+        assertCancels();
+    }
+
+    static Stream<ProviderOutcome> undecidedOutcomes() {
+        return Stream.of(
+                new Unknown("timeout"),
+                new ProviderOutcome.Pending("pr-1", "processing"),
+                new ProviderOutcome.Pending("pr-1", "queued", true),
+                new ProviderOutcome.Mismatch("amount"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("undecidedOutcomes")
+    void rejects_after_a_send_that_may_have_paid(ProviderOutcome outcome) {
+        send(outcome);
+
+        assertRejects(CancelAnswer.AlreadyBegun.class);
+    }
+
+    @Test
+    void rejects_although_a_lookup_found_nothing() {
+        send(new Unknown("timeout"));
+        store.rows.goesBy(job, "2 HOUR");
+        store.conclude(store.claimed(job), RECONCILE, new ProviderOutcome.NotFound("key"));
+
+        assertRejects(CancelAnswer.AlreadyBegun.class);
+    }
+
+    @Test
+    void rejects_if_only_the_resend_was_declined() {
+        sendWithoutResponse();
+        send(DECLINED);
+
+        assertRejects(CancelAnswer.AlreadyBegun.class);
+    }
+
+    @Test
+    void rejects_while_a_failure_is_still_looked_up() {
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        store.answered(fence, SEND, FAILED);
+        store.write(fence, new Decision.Reschedule(RECONCILE, Duration.ZERO, Decision.Explanation.because("check")));
+
+        assertRejects(CancelAnswer.AlreadyBegun.class);
+    }
+
+    @Test
+    void rejects_if_the_gate_stopped_the_resend() {
+        sendWithoutResponse();
+        Reports.dashboardRefund(store, payment, 1_500);
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        writes.write(fence);
+        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
+
+        assertRejects(CancelAnswer.AlreadyBegun.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rejects_if_a_webhook_says_that_it_was_paid(boolean isProof) {
+        send(DECLINED);
+        store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-1"), isProof);
+
+        assertRejects(CancelAnswer.InProgress.class);
+    }
+
+    @Test
+    void rejects_while_a_webhook_is_unread() {
+        store.evidenceArrived(job, ProviderEvent.CHANGED, false);
+
+        assertRejects(CancelAnswer.InProgress.class);
+    }
+
+    private void send(ProviderOutcome outcome) {
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        store.answered(fence, SEND, outcome);
+        writes.write(fence);
+    }
+
+    /** Leaves the refund due for a resend. */
+    private void sendWithoutResponse() {
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        store.write(fence, new Decision.Reschedule(SEND, Duration.ZERO, Decision.Explanation.because("resend")));
+    }
+
+    private void assertCancels() {
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.Cancelled.class);
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+        assertThat(store.rows.openCases(payment)).isEmpty();
+    }
+
+    private void assertRejects(Class<? extends CancelAnswer> answer) {
+        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(answer);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
+    }
+}
