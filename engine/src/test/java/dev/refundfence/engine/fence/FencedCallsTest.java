@@ -258,7 +258,9 @@ class FencedCallsTest {
         long job = fence.jobId();
         FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
         PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
-        Reports.dispute(store, store.rows.job(job).getPaymentId(), Dispute.Status.LOST, 100);
+        String payment = store.rows.job(job).getPaymentId();
+store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
+store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
 
         assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
                 .isEqualTo(new Refused(StopReason.STALLED, "the payment has changed since it was read"));

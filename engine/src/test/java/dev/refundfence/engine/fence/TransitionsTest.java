@@ -244,7 +244,7 @@ return decided(job, Resolution.ALREADY_PAID, Details.NONE);
     }
 
     private static void refundInDashboard(long job) {
-        Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), 1_500);
+        Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), 1_000);
     }
 
     private static void prove(long job, String id, String payment, Status status) {

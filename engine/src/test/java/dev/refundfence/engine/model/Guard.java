@@ -109,10 +109,10 @@ enum Guard {
             one(REPLAYS, Fault.HINT),
             "No refund is closed on a hint until a look-up confirms it, or two operators do with `confirm_outflow`.",
             "A false hint closes a refund that was never sent."),
-    EVERY_WRITE_APPLIES_EVIDENCE(
+    NO_CANCEL_OVER_UNREAD(
             Violation.STUCK,
             one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1),
-            "Whatever closes a refund marks its evidence as read. Its outflows carry what is still in doubt.",
+            "A cancellation is rejected while the refund has unread evidence.",
             "A cancelled refund keeps unread evidence that no claim will read."),
     EVIDENCE_REOPENS_REVIEW(
             Violation.STUCK,

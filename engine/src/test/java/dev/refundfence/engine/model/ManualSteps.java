@@ -37,11 +37,10 @@ final class ManualSteps {
     }
 
     /** Whether no worker holds the open refund, and no report says that it may be paid. */
-    static boolean isIdleAndUnreported(World world) {
+    boolean isIdleAndUnreported(World world) {
         Job job = world.job;
         return (job.state == RefundState.READY || job.state == RefundState.MANUAL_REVIEW)
-                && world.unread == 0
-                && !job.hasCountingOutflow();
+                && ((world.unread == 0 && !job.hasCountingOutflow()) || !setting.keeps(Guard.NO_CANCEL_OVER_UNREAD));
     }
 
     void cancelled(World world) {

@@ -84,9 +84,9 @@ final class OperationExecutor {
         }
     }
 
-    private static String resultOfCancel(World world) {
+    private String resultOfCancel(World world) {
         boolean sent = world.maySendHavePaid();
-        boolean idle = ManualSteps.isIdleAndUnreported(world);
+        boolean idle = manual.isIdleAndUnreported(world);
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
             case SUCCEEDED, FAILED, RETURNED, PAID_ANOTHER_WAY -> "Closed";

@@ -152,10 +152,11 @@ record CaseRules(PaymentBooks books) {
     /**
      * A refund that ends as paid another way has seen all external money of that moment. For example, operators answer "already paid"
      * because of a dashboard refund of 30.00. If that refund fails, there is less external money than they saw.
+     * A chargeback of the whole payment covers the refund in any case.
      */
     private boolean isStillPaidByExternalMoney(Refund refund) {
         return refund.state() == RefundState.PAID_ANOTHER_WAY
-                && books.duplicateRule().unseenMinor(refund) >= 0;
+                && (books.duplicateRule().unseenMinor(refund) >= 0 || books.isWhollyChargedBack());
     }
 
     long shortfall(Refund refund, List<Outflow> others) {
