@@ -1,17 +1,14 @@
 package dev.refundfence.engine;
 
 import dev.refundfence.core.Money;
-
-import java.util.List;
-
-import dev.refundfence.provider.Dispute;
-
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import java.util.List;
 import java.util.UUID;
 
 /** Stores webhooks that describe a provider's refund. */

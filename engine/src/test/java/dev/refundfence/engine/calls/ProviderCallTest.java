@@ -18,7 +18,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
@@ -236,11 +235,11 @@ class ProviderCallTest {
         store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
 
         worker.sendAndWrite(fence);
-        
 
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
-        assertThat(store.rows.job(job).getPendingReason()).isEqualTo("not sent: the stored request does not match the refund");
+        assertThat(store.rows.job(job).getPendingReason())
+                .isEqualTo("not sent: the stored request does not match the refund");
     }
 
     @Test

@@ -193,7 +193,7 @@ class AdmissionsTest {
             store.conclude(earlier, NextAction.SEND, StoreFixture.succeeded(earlier));
         }
         store.accepted(payment);
-        
+
         ProviderContract contract = CONTRACT.with(
                         new ProviderContract.Capabilities(false, true, Map.of(), readsPayment))
                 .with(new LookupPromise(

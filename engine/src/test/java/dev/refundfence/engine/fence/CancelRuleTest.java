@@ -120,7 +120,7 @@ class CancelRuleTest {
     @Test
     void rejects_if_the_gate_stopped_the_resend() {
         sendWithoutResponse();
-Reports.dashboardRefund(store, payment, 1_000);
+        Reports.dashboardRefund(store, payment, 1_000);
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
         writes.write(fence);

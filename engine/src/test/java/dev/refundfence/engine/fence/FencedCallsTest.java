@@ -1,11 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.provider.ReportedRefund;
-
-import dev.refundfence.engine.Reports;
-
-import dev.refundfence.provider.Dispute;
-
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.Rows;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
@@ -28,6 +23,7 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
@@ -202,7 +198,6 @@ class FencedCallsTest {
         assertThat(store.rows.attempt(fence).getOutcome()).isEqualTo(OutcomeKind.UNKNOWN);
     }
 
-
     @ParameterizedTest
     @CsvSource({"6, begun", "13, stalled"})
     void payment_read_extends_the_time_to_begin_by_one_request(int seconds, String result) {
@@ -210,7 +205,8 @@ class FencedCallsTest {
         Fence fence = store.held();
         store.rows.goesBy(fence.jobId(), seconds + " SECOND");
 
-        assertThat(AnswerWord.of(StoreFixture.begin(calls, fence, NextAction.SEND))).isEqualTo(result);
+        assertThat(AnswerWord.of(StoreFixture.begin(calls, fence, NextAction.SEND)))
+                .isEqualTo(result);
     }
 
     @Test
@@ -259,8 +255,8 @@ class FencedCallsTest {
         FencedCalls.PreparedRead prepared = calls.prepareRead(fence);
         PaymentRead read = StoreFixture.fullyCaptured(prepared.query());
         String payment = store.rows.job(job).getPaymentId();
-store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
-store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
 
         assertThat(calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), send -> "request"))
                 .isEqualTo(new Refused(StopReason.STALLED, "the payment has changed since it was read"));
@@ -268,7 +264,8 @@ store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
 
         store.rows.isDue(job);
-        assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND)).isInstanceOf(Begun.class);
+        assertThat(StoreFixture.begin(calls, store.claimed(job), NextAction.SEND))
+                .isInstanceOf(Begun.class);
     }
 
     @Test

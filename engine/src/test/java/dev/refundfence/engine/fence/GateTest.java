@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
@@ -16,6 +15,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -178,7 +178,8 @@ class GateTest {
         var amount = new Money(1_500, "EUR");
         Reports.prove(
                 store,
-                new ReportedRefund(providerRefundId, List.of("debit-" + payment), amount, ReportedRefund.Status.FAILED));
+                new ReportedRefund(
+                        providerRefundId, List.of("debit-" + payment), amount, ReportedRefund.Status.FAILED));
     }
 
     private RefundState state() {

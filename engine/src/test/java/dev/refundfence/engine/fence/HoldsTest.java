@@ -1,17 +1,10 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.refund.ValidRefundRequest;
-
-import dev.refundfence.engine.types.Requester;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static dev.refundfence.provider.Dispute.Status.LOST;
 import static dev.refundfence.provider.Dispute.Status.OPEN;
 import static dev.refundfence.provider.Dispute.Status.WON;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
@@ -23,12 +16,12 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.Lane;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Dispute;
@@ -40,12 +33,14 @@ import dev.refundfence.refund.ClaimAnswer.Result;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("service")
@@ -125,7 +120,8 @@ class HoldsTest {
         Reports.dispute(store, payment, OPEN, lostMinor);
         Reports.dispute(store, payment, LOST, lostMinor);
 
-        assertThat(AnswerWord.of(store.begin(store.claimed(job), NextAction.SEND))).isEqualTo(result);
+        assertThat(AnswerWord.of(store.begin(store.claimed(job), NextAction.SEND)))
+                .isEqualTo(result);
     }
 
     @Test

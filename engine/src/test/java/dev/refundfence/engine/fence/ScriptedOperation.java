@@ -22,7 +22,6 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;

@@ -1,9 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import org.junit.jupiter.params.provider.CsvSource;
-
-import dev.refundfence.engine.AnswerWord;
-
 import static dev.refundfence.core.NextAction.RECONCILE;
 import static dev.refundfence.core.NextAction.SEND;
 import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
@@ -13,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
@@ -29,7 +26,6 @@ import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -48,6 +44,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import dev.refundfence.provider.Dispute;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.EarlierRefund;
@@ -26,6 +24,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
@@ -75,7 +74,9 @@ class TransitionsTest {
         }
 
         assertThat(store.rows.transitions(job))
-                .filteredOn(record -> record.getCause() == row.cause() && record.getFromState() == row.from()).singleElement().satisfies(record -> {
+                .filteredOn(record -> record.getCause() == row.cause() && record.getFromState() == row.from())
+                .singleElement()
+                .satisfies(record -> {
                     assertThat(record.getToState()).isEqualTo(row.to());
                     assertThat(record.getAttempt())
                             .isEqualTo(store.rows.job(job).getAttempt());
@@ -149,8 +150,8 @@ class TransitionsTest {
             case RETURNED -> store.returned(in(RefundState.SUCCEEDED));
             case CANCELLED -> cancelled(store.accepted());
             case PAID_ANOTHER_WAY -> notPaidAfterAll();
- case READY -> store.accepted();
- case RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
+            case READY -> store.accepted();
+            case RUNNING -> throw new IllegalArgumentException("operators do not decide in " + state);
         };
         store.rows.sendsWereBegun(job, "2 HOUR");
         return job;
@@ -231,7 +232,7 @@ class TransitionsTest {
 
     private static long alreadyPaid(long job) {
         refundInDashboard(job);
-return decided(job, Resolution.ALREADY_PAID, Details.NONE);
+        return decided(job, Resolution.ALREADY_PAID, Details.NONE);
     }
 
     private static long bothOwed() {

@@ -73,8 +73,7 @@ final class CallSteps {
         } else if (refusal.equals("superseded")) {
             worker.forget();
         } else {
-            row.needsLookUp =
-                    refusal.equals(StopReason.LOOK_UP_FIRST.word());
+            row.needsLookUp = refusal.equals(StopReason.LOOK_UP_FIRST.word());
             worker.goesToWrite();
         }
     }

@@ -46,7 +46,6 @@ final class ManualSteps {
     void cancelled(World world) {
         world.job.enter(RefundState.CANCELLED);
         world.job.reserved = 0;
-        
     }
 
     private static String describeView(World world) {

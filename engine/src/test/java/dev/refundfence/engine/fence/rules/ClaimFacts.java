@@ -1,8 +1,5 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.types.Requester;
-import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +17,4 @@ public final class ClaimFacts {
         }
         return wait;
     }
-
 }

@@ -224,11 +224,7 @@ enum PolicyRow {
             "NotSent", "the request cannot be built, or does not match the refund: retry", "reschedule send", """
             at first | claim-send 0 | invalid | usual | 1 | reschedule send 1.0s
             """),
-    NOT_SENT_PROPOSAL(
-            "NotSent",
-            "an operator's decision awaits its approval",
-            "review decision_unapproved",
-            """
+    NOT_SENT_PROPOSAL("NotSent", "an operator's decision awaits its approval", "review decision_unapproved", """
             at once | send 0 unknown, look-up 3600 not_found, claim-send 4000 | proposal | usual | 4001 | review decision_unapproved
             """),
     NOT_SENT_DISPUTE_LOST(
@@ -246,8 +242,7 @@ enum PolicyRow {
             at once           | claim-send 0                  | exceeds | usual | 1 | review exceeds_refundable
             after a refusal   | send 0 declined, claim-send 1 | exceeds | usual | 2 | review exceeds_refundable
             """),
-    NOT_SENT_DUPLICATE(
-            "NotSent", "the refund is a possible duplicate", "review possible_duplicate", """
+    NOT_SENT_DUPLICATE("NotSent", "the refund is a possible duplicate", "review possible_duplicate", """
             at once  | claim-send 0                 | duplicate | usual | 1 | review possible_duplicate
             a resend | send 0 unknown, look-up 3600 not_found, claim-send 4000 | duplicate | usual | 4001 | review possible_duplicate
             """),
@@ -258,8 +253,7 @@ enum PolicyRow {
     NOT_SENT_CAPTURED_LESS("NotSent", "the provider has captured less than is registered", "review check_payment", """
             at once | claim-send 0 | less | usual | 1 | review check_payment
             """),
-    NOT_SENT_UNSUPPORTED(
-            "NotSent", "the payment is of a kind that is not supported", "review check_payment", """
+    NOT_SENT_UNSUPPORTED("NotSent", "the payment is of a kind that is not supported", "review check_payment", """
             at once | claim-send 0 | unsupported | usual | 1 | review check_payment
             """),
     NOT_SENT_NO_PAYMENT("NotSent", "the provider does not know the payment", "review fix_and_resend", """

@@ -76,7 +76,7 @@ class RefundTransitionsTest {
         String ofState = told ? "refund." + row.to().word() : null;
         String expected = switch (row.cause()) {
             case ACCEPTED -> "refund.accepted";
-            
+
             case DECLARED -> null;
             default -> ofState;
         };

@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,8 +67,8 @@ class SendRulesTest {
             """)
     void first_rule_that_applies_decides(String known, StopReason reason, HoldReason hold) {
         List<String> facts = List.of(known.split(", "));
-        SendFacts send = facts(
-                facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
+        SendFacts send =
+                facts(facts, new PaymentRead.Described(CAPTURED, null, false, RefundCoverage.EXPLAINED), Set.of());
 
         Refused refusal = SendRules.findReasonToStop(send);
 
@@ -136,7 +135,10 @@ class SendRulesTest {
     void manual_payout_passes_the_rows_about_the_payment(String known, String reasons) {
         PayoutFacts payout = payout(List.of(known.split(", ")), PaymentRead.NOT_READ, Set.of());
 
-        assertThat(SendRules.findReasonsToStop(payout).stream().map(Refused::reason).toList()).hasToString(reasons);
+        assertThat(SendRules.findReasonsToStop(payout).stream()
+                        .map(Refused::reason)
+                        .toList())
+                .hasToString(reasons);
     }
 
     /** The provider has no look-up, and remembers a key for a month. */
@@ -153,17 +155,24 @@ class SendRulesTest {
                 null,
                 null,
                 false);
-        return new SendFacts(NOW,
+        return new SendFacts(
+                NOW,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, NOW, NOW, Instant.MAX, false),
-                new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal"), false), payout(facts, read, overruled));
+                new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal"), false),
+                payout(facts, read, overruled));
     }
 
     private static PayoutFacts payout(List<String> facts, PaymentRead read, Set<StopReason> overruled) {
         PaymentBooks books = books(facts);
         return new PayoutFacts(
-                books, books.refund(REFUND), facts.contains("disputed"), facts.contains("other under way"), read, overruled);
+                books,
+                books.refund(REFUND),
+                facts.contains("disputed"),
+                facts.contains("other under way"),
+                read,
+                overruled);
     }
 
     private static PaymentBooks books(List<String> facts) {
@@ -177,7 +186,18 @@ class SendRulesTest {
             }
         }
         var refund = new PaymentBooks.Refund(
-                REFUND, "this", 30, Requester.SHOP, seenMinor, RefundState.RUNNING, false, false, null, false, false, null);
+                REFUND,
+                "this",
+                30,
+                Requester.SHOP,
+                seenMinor,
+                RefundState.RUNNING,
+                false,
+                false,
+                null,
+                false,
+                false,
+                null);
         return new PaymentBooks(
                 CAPTURED,
                 50,
@@ -200,7 +220,8 @@ class SendRulesTest {
             case "reversed" -> new OutflowStatus(OutflowState.REVERSED, ReportedRefund.Status.FAILED, false, null);
             default -> new OutflowStatus(OutflowState.CONFIRMED, ReportedRefund.Status.SUCCEEDED, false, null);
         };
-        return new Outflow(id, kind, "re_" + id, null, false, amount(fact), status, ReportSource.EVENT, false, null, NOW, NOW);
+        return new Outflow(
+                id, kind, "re_" + id, null, false, amount(fact), status, ReportSource.EVENT, false, null, NOW, NOW);
     }
 
     /** Null if the fact has no number. */
