@@ -93,8 +93,7 @@ class CancelRuleTest {
     @Test
     void rejects_although_a_lookup_found_nothing() {
         send(new Unknown("timeout"));
-        store.rows.goesBy(job, "2 HOUR");
-        store.conclude(store.claimed(job), RECONCILE, new ProviderOutcome.NotFound("key"));
+        lookUpAndFindNothing();
 
         assertRejects(CancelAnswer.AlreadyBegun.class);
     }
@@ -119,7 +118,10 @@ class CancelRuleTest {
 
     @Test
     void rejects_if_the_gate_stopped_the_resend() {
-        sendWithoutResponse();
+        send(new Unknown("timeout"));
+        lookUpAndFindNothing();
+        lookUpAndFindNothing();
+        store.rows.isDue(job);
         Reports.dashboardRefund(store, payment, 1_000);
         Fence fence = store.claimed(job);
         store.begin(fence, SEND);
@@ -150,6 +152,11 @@ class CancelRuleTest {
         store.begin(fence, SEND);
         store.answered(fence, SEND, outcome);
         writes.write(fence);
+    }
+
+    private void lookUpAndFindNothing() {
+        store.rows.goesBy(job, "2 HOUR");
+        store.conclude(store.claimed(job), RECONCILE, new ProviderOutcome.NotFound("key"));
     }
 
     /** Leaves the refund due for a resend. */
