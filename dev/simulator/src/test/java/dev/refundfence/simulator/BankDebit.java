@@ -1,9 +1,8 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.simulator.Truth.Doubt;
 
 /** The first payment as a bank debit, whose money is still on its way, and then arrives or fails. */
-record BankDebit(Truth truth, Story story, Provider provider, Product product) {
+record BankDebit(Truth truth, Scenario scenario, Provider provider, Product product) {
 
     enum State {
         SETTLING,
@@ -21,7 +20,7 @@ record BankDebit(Truth truth, Story story, Provider provider, Product product) {
     }
 
     boolean begin() {
-        if (!truth.lines.isEmpty() || !story.isAt(Brand.STRIPE, Brand.MOLLIE)) {
+        if (!truth.lines.isEmpty() || !scenario.isAt(Brand.STRIPE, Brand.MOLLIE)) {
             return false;
         }
         truth.debit = State.SETTLING;
@@ -35,7 +34,7 @@ record BankDebit(Truth truth, Story story, Provider provider, Product product) {
         }
         truth.debit = arrives ? State.ARRIVED : State.FAILED;
         if (!arrives) {
-            truth.doubt(0, Doubt.UNCOLLECTED);
+            truth.events(0).add("debit");
         }
         truth.debitEndIsTold = !provider.losesWebhooks();
         if (truth.debitEndIsTold) {

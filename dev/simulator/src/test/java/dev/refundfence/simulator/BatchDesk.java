@@ -40,7 +40,7 @@ final class BatchDesk {
                         Product.PROVIDER,
                         null,
                         product.api.paymentIds(payment).getFirst(),
-                        product.story.seller(payment)),
+                        product.scenario.seller(payment)),
                 new Money(product.truth.stated[payment], Product.CURRENCY));
         return new BatchLine.Parsed(
                 2,
@@ -83,7 +83,7 @@ final class BatchDesk {
 
     Batch find(long id) {
         Batch batch = batches.find(id).orElseThrow();
-        if (product.story.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
+        if (product.scenario.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
             throw new IllegalStateException("one seller's balance has paused a batch");
         }
         return batch;

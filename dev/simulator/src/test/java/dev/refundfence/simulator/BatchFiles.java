@@ -7,7 +7,6 @@ import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.time.Instant;
@@ -18,8 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
- * refuses it, and every judge then applies to it. Until then, the shop may ask for the same debt singly. This class judges only what is
- * special to lines: the invariants M13, M14 and P8 (docs/how-to/test.md).
+ * refuses it, and the {@link Checker} then applies to it. Until then, the shop may request a refund for the same item singly.
  */
 final class BatchFiles {
 
@@ -27,7 +25,7 @@ final class BatchFiles {
 
     private static final class FileLine {
         final String key;
-        final int debt;
+        final int item;
 
         /** Null for all that is left. */
         final Long cents;
@@ -35,20 +33,18 @@ final class BatchFiles {
         /** What the preview has said; null until then. */
         LineResult shown;
 
-        /** What had happened to the payment's money at the check. */
-        String moneyAtCheck;
 
         /** Null until the started batch has accepted or refused the line. */
         Request request;
 
-        FileLine(String key, int debt, Long cents) {
+        FileLine(String key, int item, Long cents) {
             this.key = key;
-            this.debt = debt;
+            this.item = item;
             this.cents = cents;
         }
 
         int payment() {
-            return Truth.paymentOf(debt);
+            return Truth.paymentOf(item);
         }
 
         boolean isPayable() {
@@ -85,29 +81,28 @@ final class BatchFiles {
     private final BatchDesk desk;
     private final Registrar registrar;
     private final Shop shop;
-    private final MoneyJudge money;
+    private final Checker checker;
     private final Violations violations;
-    private final Knowledge knowledge;
     private final List<File> files = new ArrayList<>();
 
     BatchFiles(
             Truth truth,
-            Story story,
+            
             Provider provider,
             Product product,
             Registrar registrar,
             Shop shop,
-            MoneyJudge money,
+            Checker checker,
             Violations violations) {
         this.truth = truth;
         this.provider = provider;
         this.product = product;
         this.registrar = registrar;
         this.shop = shop;
-        this.money = money;
+        this.checker = checker;
         this.violations = violations;
         desk = new BatchDesk(product);
-        knowledge = new Knowledge(truth, story);
+        
     }
 
     /** A file with new keys, and one line for each amount of a move such as {@code 30+all}. */
@@ -116,16 +111,16 @@ final class BatchFiles {
         for (String amount : move.how().split("\\+")) {
             lines.add(new FileLine(
                     "f" + (files.size() + 1) + "-" + (lines.size() + 1),
-                    truth.debt((move.which() + lines.size()) % Truth.SHOP_DEBTS),
+                    truth.item((move.which() + lines.size()) % Truth.SHOP_ITEMS),
                     amount.equals("all") ? null : Long.valueOf(Long.parseLong(amount) * 100)));
         }
         shop.listen();
-        return lines.stream().allMatch(line -> isOwed(line.debt) && !waitsInAFile(line.debt)) && upload(asker, lines);
+        return lines.stream().allMatch(line -> isOwed(line.item) && !waitsInAFile(line.item)) && upload(asker, lines);
     }
 
     /**
      * The last file comes again under the same keys, with the lines that it has left unused. Nobody asks why a line was set aside, so only
-     * the new preview can warn that its debt is paid.
+     * the new preview can warn that its item is paid.
      */
     boolean uploadCorrected(Move move) {
         if (files.isEmpty()) {
@@ -137,13 +132,13 @@ final class BatchFiles {
             return checkAgain(last);
         }
         List<FileLine> lines = last.lines.stream()
-                .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.debt)))
-                .map(line -> new FileLine(line.key, line.debt, move.how().equals("all") ? null : line.cents))
+                .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.item)))
+                .map(line -> new FileLine(line.key, line.item, move.how().equals("all") ? null : line.cents))
                 .toList();
         return !lines.isEmpty() && upload(last.asker, lines);
     }
 
-    /** The product chooses the lines, whoever has paid their debts meanwhile, and gives them their keys. */
+    /** The product chooses the lines, whoever has paid their items meanwhile, and gives them their keys. */
     private boolean checkAgain(File source) {
         Long id = files.size() == MOST_FILES ? null : desk.checkAgain(source.id, source.asker == Asker.OPERATOR);
         if (id == null) {
@@ -168,19 +163,19 @@ final class BatchFiles {
                 .filter(line -> key.startsWith(line.key))
                 .findAny()
                 .orElseThrow();
-        return new FileLine(key, old.debt, old.cents);
+        return new FileLine(key, old.item, old.cents);
     }
 
-    private boolean isOwed(int debt) {
-        return truth.requests(request -> request.debt == debt && !request.heard.isUnpaid())
+    private boolean isOwed(int item) {
+        return truth.requests(request -> request.item == item && !request.heard.isUnpaid())
                 .isEmpty();
     }
 
-    private boolean waitsInAFile(int debt) {
+    private boolean waitsInAFile(int item) {
         return files.stream()
                 .filter(file -> !file.isCancelled)
                 .flatMap(file -> file.lines.stream())
-                .anyMatch(line -> line.debt == debt && line.request == null);
+                .anyMatch(line -> line.item == item && line.request == null);
     }
 
     private boolean upload(Asker asker, List<FileLine> lines) {
@@ -203,8 +198,8 @@ final class BatchFiles {
                         asker == Asker.OPERATOR ? "An operator" : "The shop",
                         files.size(),
                         lines.stream()
-                                .map(line -> "%s for debt %d as %s"
-                                        .formatted(line.cents == null ? "all" : euros(line.cents), line.debt, line.key))
+                                .map(line -> "%s for item %d as %s"
+                                        .formatted(line.cents == null ? "all" : euros(line.cents), line.item, line.key))
                                 .toList()));
         check();
         return true;
@@ -223,8 +218,7 @@ final class BatchFiles {
                 FileLine line = file.lines.get(shown.line() - 1);
                 if (line.shown == null) {
                     line.shown = shown;
-                    requireWholePaymentGoneIfSkipped(line);
-                    line.moneyAtCheck = otherMoney(file, line);
+                    
                     truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
                 }
             }
@@ -249,7 +243,7 @@ final class BatchFiles {
 
     private boolean isWarnedAndPaid(FileLine line) {
         return line.shown.verdict() == LineVerdict.LOOKS_REPEATED
-                && (!isOwed(line.debt) || truth.gone(payout -> payout.debt == line.debt) > 0);
+                && (!isOwed(line.item) || truth.gone(payout -> payout.item == line.item) > 0);
     }
 
     boolean cancel(Move move) {
@@ -269,7 +263,7 @@ final class BatchFiles {
 
     private static void noteCancel(Request request) {
         request.isOfCancelledBatch = true;
-        request.cancelIsRemembered |= request.sends == 0;
+        request.isWithdrawn |= request.sends == 0;
         request.waitsForBatchRunner = request.sends == 0;
     }
 
@@ -281,7 +275,7 @@ final class BatchFiles {
     /** The runner does all that it can. It is never late by more than a few moves, so this comes before any time passes. */
     boolean run() {
         boolean hasMoved = false;
-        while (!violations.endTheStory() && step()) {
+        while (!violations.endScenario() && step()) {
             hasMoved = true;
         }
         return hasMoved;
@@ -312,7 +306,7 @@ final class BatchFiles {
                 }
             }
         }
-        accepted.forEach(request -> money.accepted(request, product.plan()));
+        accepted.forEach(request -> checker.accepted(request));
         return true;
     }
 
@@ -331,22 +325,14 @@ final class BatchFiles {
         request.acceptedAt = truth.lines.size();
         registrar.register(line.payment());
         if (line.cents == null) {
-            requireAll(file, line);
+            request.isForAll = true;
+            checker.acceptedAll(request, file.lines.stream()
+                .filter(FileLine::isPayable)
+                .mapToLong(any -> any.shown.amount().minor())
+                .sum());
         }
     }
 
-    /** A refund that may still be cancelled or fail is no reason to pay less. */
-    private void requireAll(File file, FileLine line) {
-        int payment = line.payment();
-        long ofFile = file.lines.stream()
-                .filter(FileLine::isPayable)
-                .mapToLong(any -> any.shown.amount().minor())
-                .sum();
-        long left = truth.captured[payment] - knowledge.mostGone(payment) - ofFile;
-        if (left > 0 && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
-            violations.addLast("M13 a line for all that is left leaves money behind", euros(left));
-        }
-    }
 
     private void refuse(File file, FileLine line, LineResult result) {
         truth.say("  %s is refused: %s.".formatted(line.key, result.code()));
@@ -354,47 +340,23 @@ final class BatchFiles {
                 .isEmpty()) {
             return;
         }
-        Request request = newRequest(
-                file, line, result.amount() == null ? 0 : result.amount().minor());
-        request.wasRefused = true;
-        request.heard = Heard.REFUSED;
-
-        if (!line.isPayable()) {
-            return;
-        }
-        registrar.register(line.payment());
-        if (result.code().equals("payment_changed")
-                && line.moneyAtCheck.equals(otherMoney(file, line))
-                && !violations.excuse(knowledge.excuse(line.payment(), product.plan()))
-                && !violations.excuseIf(truth.hasDoubt(line.payment(), Doubt.FALSE_LINE), Excuse.FALSE_INPUT)) {
-            violations.add("P8 a line is set aside although its payment's money has not changed", line.key);
+        newRequest(file, line, result.amount() == null ? 0 : result.amount().minor());
+        if (line.isPayable()) {
+            registrar.register(line.payment());
         }
     }
 
     /** It replaces the refused request of an earlier file under the same key. */
     private Request newRequest(File file, FileLine line, long cents) {
 
-        line.request = new Request(line.key, file.asker, line.debt, cents, file.uploadedAt);
+        line.request = new Request(line.key, file.asker, line.item, cents, file.uploadedAt);
         line.request.isLine = true;
-        line.request.wasRefused = truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
+        line.request.requester = "batch " + file.id;
+        truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
         truth.requests.add(line.request);
         return line.request;
     }
 
-    /** A text that changes with the payment's requests and payouts, and with news of them, unless they are this file's. */
-    private String otherMoney(File file, FileLine line) {
-        Predicate<Request> isOther =
-                request -> request == null || file.lines.stream().noneMatch(own -> own.request == request);
-        return Stream.concat(
-                        truth.requestsOf(line.payment()).stream()
-                                .filter(isOther.and(request -> !request.heard.isUnpaid()))
-                                .map(request -> request.key),
-                        truth.payoutsOf(line.payment(), payout -> isOther.test(payout.request)).stream()
-                                .map(payout ->
-                                        List.of(payout.id, payout.changedAt, payout.toldAt, payout.statusIsTold)))
-                .toList()
-                .toString();
-    }
 
     /** When all work has ended. */
     void atEnd() {
@@ -402,29 +364,21 @@ final class BatchFiles {
         for (File file : files(any -> any.isStarted)) {
             Batch batch = desk.find(file.id);
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
-                violations.add("M14 a line of a started batch is neither accepted nor refused", "" + batch.state());
+                violations.inAnyTier("a line of a started batch is neither accepted nor refused", "" + batch.state());
             }
             for (FileLine line : file.lines) {
                 if (isLeftUnpaid(line)
                         && !file.isCheckedAgain
                         && !isInLaterFile(file, line)
                         && !desk.isInInbox(file.id)) {
-                    violations.add("M14 the inbox lacks a line that a started batch has not paid", line.key);
+                    violations.inTiers1And2(line.payment(), "the inbox lacks a line that a started batch has not paid", line.key);
                 }
             }
         }
     }
 
-    private void requireWholePaymentGoneIfSkipped(FileLine line) {
-        int payment = line.payment();
-        if (line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
-                && knowledge.mostGone(payment) < truth.captured[payment]
-                && !violations.excuse(knowledge.excuse(payment, product.plan()))) {
-            violations.add("M14 a line is skipped as already refunded although money is left", line.key);
-        }
-    }
 
-    /** That file is judged for the line instead. */
+    /** That file is checked for the line instead. */
     private boolean isInLaterFile(File file, FileLine line) {
         return files(later -> later.isStarted && later.id > file.id).stream()
                 .flatMap(later -> later.lines.stream())
@@ -433,8 +387,9 @@ final class BatchFiles {
 
     /** Whether every request under the line's key and its successors was refused or has failed. */
     private boolean isLeftUnpaid(FileLine line) {
-        return line.shown.verdict() != LineVerdict.ALREADY_REFUNDED
-                && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
+        boolean isPaymentRefunded = line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
+ && truth.payoutsOf(line.payment(), any -> true).stream().mapToLong(payout -> payout.cents).sum() >= truth.captured[line.payment()];
+ return !isPaymentRefunded && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
                         .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
     }
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The providers whose real adapters the simulator drives. Each stands for one kind of contract. */
 enum Brand {
-    /** Keys, look-ups, and a payment that can be read. */
+    /** Keys, lookups, and a payment that can be read. */
     STRIPE(new StripeApi(false)),
     /** Keys, but results come only by webhook, and nothing can be read. */
     ADYEN(new AdyenApi()),

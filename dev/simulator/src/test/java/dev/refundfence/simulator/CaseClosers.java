@@ -35,12 +35,12 @@ final class CaseClosers {
 
     private final Set<Case> lookedUp = new HashSet<>();
 
-    CaseClosers(Truth truth, Story story, Desk desk, Operators operators, Workers workers) {
+    CaseClosers(Truth truth, Scenario scenario, Desk desk, Operators operators, Workers workers) {
         this.truth = truth;
         this.desk = desk;
         this.operators = operators;
         this.workers = workers;
-        canLookUp = story.contract().lookup().findsRefundsMadeElsewhere();
+        canLookUp = scenario.contract().lookup().findsRefundsMadeElsewhere();
     }
 
     /** Takes one step. Returns false if there is none that they can take. */
@@ -111,16 +111,23 @@ final class CaseClosers {
         if (!operators.transfersFor(request).isEmpty()) {
             return decide(page, new Command(Verb.TRANSFER), open.reason());
         }
-        boolean isWanted = request.heard == Heard.ACCEPTED && !request.cancelIsRemembered;
-        Command alreadyPaid = isWanted ? operators.alreadyPaid(page, false) : null;
-        if (alreadyPaid != null) {
-            return decide(page, alreadyPaid, open.reason());
+        boolean isWanted = request.heard == Heard.ACCEPTED && !request.isWithdrawn;
+        if (isWanted && operators.receivedFor(request) > 0 && decide(page, new Command(Verb.ALREADY_PAID), open.reason())) {
+            return true;
+        }
+        if (isWanted && hasTwin(request) && operators.cancel(request)) {
+            return truth.decisions.add(open.reason());
         }
         // If the money that closed a refund is missing, it is owed beside any later refund.
         return (isWanted && release(open, page))
                 || decide(page, new Command(Verb.NOTHING_MOVED), open.reason())
                 || (request.heard == Heard.PAID_ANOTHER_WAY
                         && decide(page, new Command(Verb.BOTH_OWED), open.reason()));
+    }
+
+    /** Whether another requester's refund for the same item is open too. */
+    private boolean hasTwin(Request request) {
+        return !truth.requests(other -> other != request && other.item == request.item && other.heard == Heard.ACCEPTED).isEmpty();
     }
 
     /** The last resort, as when a refund has appeared since the product last read the payment. */
@@ -130,15 +137,15 @@ final class CaseClosers {
                 && decide(desk.open(truth.request(open.key())), new Command(Verb.LOOK_AGAIN), open.reason());
     }
 
-    /** Lets a refund be sent that is still owed, and was stopped only by a doubt. */
+    /** Lets a refund be sent that is still owed, and was stopped only as a precaution. */
     private boolean release(Case open, Page page) {
         Verb verb = switch (open.topic()) {
-            case OTHER_MONEY -> Verb.BOTH_OWED;
-            case UNREACHABLE, DATA_LOSS -> Verb.SEND_AGAIN;
+            case POSSIBLE_DUPLICATE -> Verb.BOTH_OWED;
+            case FIX_AND_RESEND, DATA_LOSS -> Verb.SEND_AGAIN;
             default -> null;
         };
         return verb != null
-                && !operators.isDebtCovered(page.request())
+                && !operators.isItemCovered(page.request())
                 && released.add(open)
                 && decide(page, new Command(verb), open.reason());
     }
@@ -162,7 +169,7 @@ final class CaseClosers {
         return request.key.equals(outflow.key())
                 || (request.heard == Heard.PAID_ANOTHER_WAY
                         && operators.payoutsOf(request.payment(), outflow).stream()
-                                .anyMatch(payout -> payout.debt == request.debt));
+                                .anyMatch(payout -> payout.item == request.item));
     }
 
     /** They accept only what no decision can put right: two payouts that are both real. */

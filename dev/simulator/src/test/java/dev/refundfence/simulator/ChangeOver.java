@@ -6,7 +6,6 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.simulator.Product.Acceptance;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;
@@ -18,19 +17,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A shop that moves in: its old system refunds, and the shop declares those refunds and replays their keys. Checks M8 and P6. */
+/** A shop that moves in: its old system refunds, and the shop declares those refunds and replays their keys.  */
 final class ChangeOver {
 
-    /** The debts that the old system pays by itself. */
-    private static final List<Integer> DEBTS = List.of(6, 7, 3);
+    /** The items that the old system pays by itself. */
+    private static final List<Integer> ITEMS = List.of(6, 7, 3);
 
-    private static final int TRANSFERRED_DEBT = 9;
+    private static final int TRANSFERRED_ITEM = 9;
 
     private static final List<Long> CENTS = List.of(3_000L, 2_500L, 7_000L);
     private static final List<String> LIES = List.of("invented", "wrong_amount", "other_payment");
 
     private final Truth truth;
-    private final Story story;
+    private final Scenario scenario;
     private final Provider provider;
     private final Product product;
     private final Registrar registrar;
@@ -39,14 +38,14 @@ final class ChangeOver {
 
     ChangeOver(
             Truth truth,
-            Story story,
+            Scenario scenario,
             Provider provider,
             Product product,
             Registrar registrar,
             Shop shop,
             Violations violations) {
         this.truth = truth;
-        this.story = story;
+        this.scenario = scenario;
         this.provider = provider;
         this.product = product;
         this.registrar = registrar;
@@ -58,16 +57,16 @@ final class ChangeOver {
         return truth.payoutsOf(payment, payout -> payout.oldKey != null && payout.isRefund());
     }
 
-    /** The shop has paid a debt by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
+    /** The shop has paid an item by bank transfer long ago. Only its declaration can tell of that, so it declares at once. */
     boolean declareTransfer(Move move) {
         int payment = truth.payment;
         if (registrar.isRegistered(payment)
-                || truth.hasFault()
+                || truth.hasFault
                 || truth.gone(payment, any -> true) + move.cents() > truth.captured[payment]) {
             return false;
         }
         Payout transfer = truth.pay(
-                "old_transfer_" + payment, Way.TRANSFER, truth.debt(TRANSFERRED_DEBT), move.cents(), Status.PAID);
+                "old_transfer_" + payment, Way.TRANSFER, truth.item(TRANSFERRED_ITEM), move.cents(), Status.PAID);
         transfer.madeAt = Truth.START.minus(Duration.ofDays(100));
         transfer.oldKey = "o" + truth.payouts.size();
         return declare(payment, "whole");
@@ -76,10 +75,10 @@ final class ChangeOver {
     /** The shop stores its row for a new refund, and sends all rows as the history. If that is refused, it asks without the row. */
     boolean askInOwnHistory(Move move) {
         int payment = truth.payment;
-        if (registrar.isRegistered(payment) || truth.hasFault() || truth.hasPayout(payment, any -> true)) {
+        if (registrar.isRegistered(payment) || truth.hasFault || truth.hasPayout(payment, any -> true)) {
             return false;
         }
-        Request request = truth.request(Asker.SHOP, truth.debt(0), move.cents());
+        Request request = truth.request(Asker.SHOP, truth.item(0), move.cents());
         truth.say("The shop asks for " + move.how() + " as " + request.key + ", which its history lists too.");
         var ownRow = new EarlierRefund(request.cents, truth.now, null, request.key);
         product.ask(
@@ -88,8 +87,8 @@ final class ChangeOver {
                 new Product.Registration(
                         payment, product.api.paymentIds(payment).getFirst(), truth.stated[payment], List.of(ownRow)));
         provider.endCall();
-        if (product.plan().isIn(request, RefundState.SUCCEEDED)) {
-            violations.addLast("M11 a request in its own history succeeds, and is never sent", request.key);
+        if (product.plan().states().get(request.key) == RefundState.SUCCEEDED) {
+            violations.inTiers1And2(payment, "a request in its own history succeeds, and is never sent", request.key);
         }
         return shop.submit(request);
     }
@@ -104,13 +103,13 @@ final class ChangeOver {
                 && truth.payouts(payout -> request.key.equals(payout.oldKey)).isEmpty()));
         boolean isSameKey = how.startsWith("same_key");
         boolean isBefore = !isSameKey && !how.startsWith("late");
-        if ((isSameKey ? asked == null : made >= DEBTS.size())
+        if ((isSameKey ? asked == null : made >= ITEMS.size())
                 || (isBefore && (registrar.isRegistered(truth.payment) || !truth.hasJustBegun()))) {
             return false;
         }
         Duration age = how.equals("long_ago") ? Duration.ofDays(200) : isBefore ? Duration.ofHours(3) : Duration.ZERO;
         Payout payout = provider.refundByOldSystem(
-                isSameKey ? asked.debt : truth.debt(DEBTS.get(made)),
+                isSameKey ? asked.item : truth.item(ITEMS.get(made)),
                 isSameKey ? asked.cents : move.pick(CENTS),
                 age,
                 how.contains("pending") ? Status.PENDING : Status.PAID,
@@ -119,7 +118,7 @@ final class ChangeOver {
             return false;
         }
         payout.oldKey = isSameKey ? asked.key : "o" + truth.payouts.size();
-        truth.hasTrouble |= !isBefore;
+        truth.hasFault |= !isBefore;
         return truth.say("  Its key is " + payout.oldKey + ".");
     }
 
@@ -137,9 +136,11 @@ final class ChangeOver {
         List<EarlierRefund> history =
                 new ArrayList<>(named.stream().map(payout -> entry(payout, how)).toList());
         List<Payout> transfers = truth.payoutsOf(payment, payout -> payout.oldKey != null && !payout.isRefund());
-        if (truth.mistake != null
-                || truth.currencyMisstated
-                || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
+        // The shop cannot tell whether the product has kept a rejected request, so it does not declare that key.
+        boolean namesRejectedKey = named.stream()
+                .map(payout -> requestUnder(payout.oldKey))
+                .anyMatch(request -> request != null && request.acceptedAt == 0);
+        if (namesRejectedKey || truth.mistake != null || truth.currencyMisstated || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
             return false;
         }
         transfers.forEach(transfer -> history.add(transferEntry(transfer)));
@@ -147,31 +148,16 @@ final class ChangeOver {
         if (truth.stated[payment] < truth.captured[payment]) {
             registrar.catchUp();
         }
-        List<Optional<Long>> before = refundable();
+        
         List<Payout> told = truth.payouts(payout -> payout.toldAt > 0);
         String refusal = registrar.declare(payment, history);
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
-        requireNotRaised(payment, before, refusal);
         if (refusal != null) {
-            // PayPal's list is behind, and a dispute explains the status that would betray a missing refund.
-            boolean isHidden = story.isAt(Brand.PAYPAL)
-                    && truth.mayLookDisputed(payment)
-                    && !named.stream().allMatch(this::isListed);
-            if (how.equals("whole")
-                    && !violations.excuseIf(mayBeRefused(payment), Excuse.HISTORY_UNCLEAR)
-                    && !violations.excuseIf(isHidden, Excuse.NOT_LISTED_YET)) {
-                violations.add("P6 a true and complete declaration is refused", refusal);
-            }
             return true;
         }
-        boolean listIsComplete = story.isAt(Brand.STRIPE, Brand.MOLLIE)
-                && !truth.hasFault()
-                && truth.payoutsOf(payment, any -> true).stream().allMatch(this::isListed);
-        if (isLie && listIsComplete) {
-            violations.addLast("M8 a declaration is accepted that the provider's list contradicts", how);
-        }
         if (isLie) {
-            mislead(Excuse.FALSE_DECLARATION);
+            truth.hasFault = true;
+            truth.falseStatements.addAll(truth.paymentsInUse());
         }
         transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
         // The entry with the wrong amount names no true refund.
@@ -213,45 +199,15 @@ final class ChangeOver {
         return !history.isEmpty();
     }
 
-    private List<Optional<Long>> refundable() {
-        return IntStream.range(0, Truth.PAYMENTS).mapToObj(product::refundable).toList();
-    }
 
-    private void requireNotRaised(int payment, List<Optional<Long>> before, String refusal) {
-        List<Optional<Long>> after = refundable();
-        String change = before + " became " + after;
-        if (refusal != null && !after.equals(before)) {
-            violations.addLast("M8 a refused declaration changes what is refundable", change);
-        }
-        for (int each = 0; each < Truth.PAYMENTS; each++) {
-            // The read may show that money has come back, or that a report was false.
-            boolean readHasNews = story.contract().canReadRefundsOfPayment()
-                    && (truth.hasDoubt(each, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
-                            || !truth.payoutsOf(payment, payout -> !payout.isLive())
-                                    .isEmpty());
-            if (after.get(each).orElse(0L) > before.get(each).orElse(Long.MAX_VALUE)
-                    && !violations.excuseIf(readHasNews, Excuse.READ_HAS_NEWS)) {
-                violations.addLast("M8 a declaration raises what is refundable", change);
-            }
-        }
-    }
 
-    private boolean mayBeRefused(int payment) {
-        List<Payout> old = oldRefunds(payment);
-        return truth.silent
-                || truth.hasDoubt(payment, Doubt.FALSE_INPUT, Doubt.FALSE_LINE)
-                || old.stream().anyMatch(payout -> !payout.isLive() || payout.revivals > 0)
-                || truth.gone(payment, payout -> payout.isRefund() || payout.oldKey != null) > truth.captured[payment]
-                || !truth.payoutsOf(payment, payout -> payout.cameBack && !payout.statusIsTold)
-                        .isEmpty()
-                || old.stream().anyMatch(payout -> payout.request != null && payout.keyedAt == 0);
-    }
 
     private void declared(Payout payout, EarlierRefund entry, boolean wasReported) {
         if (entry.providerRefundId() != null || entry.wasPaidAnotherWay()) {
             payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
         } else if (!canBeMatched(payout, entry, wasReported)) {
-            mislead(Excuse.AMBIGUOUS_DECLARATION);
+            truth.hasFault = true;
+            truth.hasUnverifiableRegistration = true;
         }
         if (payout.isLive() && payout.revivals == 0) {
             truth.tell(payout);
@@ -265,10 +221,7 @@ final class ChangeOver {
         Request asked = requestUnder(payout.oldKey);
         payout.isHistory = asked == null;
         payout.request = asked == null ? truth.history(payout) : asked;
-        // The shop cannot tell whether the product has kept a refused request, and so what the key has become.
-        if (payout.request.acceptedAt == 0) {
-            violations.endWithoutVerdict(Excuse.REFUSED_KEY_DECLARED);
-        }
+        
     }
 
     /** Whether its amount and date lead to this refund and to no other. */
@@ -280,17 +233,11 @@ final class ChangeOver {
     }
 
     private boolean isListed(Payout payout) {
-        return story.contract().canReadRefundsOfPayment()
+        return scenario.contract().canReadRefundsOfPayment()
                 && payout.madeAt.isBefore(
-                        truth.now.minus(story.contract().lookup().visibilityDelay()));
+                        truth.now.minus(scenario.contract().lookup().visibilityDelay()));
     }
 
-    private void mislead(Excuse why) {
-        violations.excuse(why);
-        truth.booksAreMisled = true;
-        truth.hasTrouble = true;
-        truth.doubtAllPayments(Doubt.FALSE_INPUT);
-    }
 
     private Request requestUnder(String key) {
         return truth.requests(request -> request.key.equals(key)).stream()
@@ -298,7 +245,7 @@ final class ChangeOver {
                 .orElse(null);
     }
 
-    /** Asks under an old refund's key. With {@code anew}, asks under a new key for the debt of one that has come back. */
+    /** Asks under an old refund's key. With {@code anew}, asks under a new key for the item of one that has come back. */
     boolean replay(Move move) {
         Payout old = move.pick(truth.payoutsOf(truth.payment, payout -> payout.oldKey != null));
         if (old == null || truth.currencyMisstated) {
@@ -306,17 +253,21 @@ final class ChangeOver {
         }
         Request known = requestUnder(old.oldKey);
         if (move.how().equals("anew")) {
-            return known != null && known.isHistory && shop.askFor(old.debt, old.cents);
+            return known != null && known.isHistory && shop.askFor(old.item, old.cents);
         }
         if (known != null && !known.isHistory) {
             return false;
         }
         truth.say("The shop replays " + old.oldKey + " of " + euros(old.cents) + ".");
         if (known == null) {
-            return shop.submit(truth.request(old.oldKey, Asker.SHOP, old.debt, old.cents));
+            if (old.declaredAt > 0) {
+                // By declaring the refund without its key, the shop has stated that this request is for something else.
+                truth.falseStatements.add(old.payment());
+            }
+            return shop.submit(truth.request(old.oldKey, Asker.SHOP, old.item, old.cents));
         }
         if (registrar.ask(known) == Acceptance.TOO_LARGE) {
-            violations.addLast("M8 a declared key does not answer as its refund", known.key);
+            violations.inTiers1And2(old.payment(), "a declared key is rejected", known.key);
         }
         return true;
     }

@@ -54,17 +54,15 @@ final class Desk {
 
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
-        /** A send of the refund may have been carried out. */
-        MAY_BE_SENT,
-        UNREACHABLE,
-        /** Other money may have paid the refund's debt, so it is not sent. */
-        OTHER_MONEY,
+        /** The refund can be sent again once its obstacle is removed. */
+ FIX_AND_RESEND,
+        /** The customer may have been paid another way, so the refund is not sent. */
+ POSSIBLE_DUPLICATE,
         DATA_LOSS,
-        /** A report that nothing has confirmed. */
-        UNPROVEN,
+        
         /** A report has put the books in doubt, and the payment cannot be read. */
         UNREAD,
-        /** Two payouts may be one debt, or exceed the payment. */
+        /** Two payouts may be one item, or exceed the payment. */
         TOO_MUCH_PAID,
         NOT_PAID_AFTER_ALL,
         BOOKING_DIFFERS,
@@ -72,15 +70,11 @@ final class Desk {
 
         static Topic of(String reason) {
             return switch (reason) {
-                case "outcome_unknown",
-                        "no_resend_guarantee",
-                        "declined_after_unknown",
-                        "ambiguous_lookup",
-                        "pending_too_long" -> MAY_BE_SENT;
-                case "provider_unreachable" -> UNREACHABLE;
-                case "refunded_outside" -> OTHER_MONEY;
+                
+                case "fix_and_resend" -> FIX_AND_RESEND;
+                case "possible_duplicate" -> POSSIBLE_DUPLICATE;
                 case "data_loss" -> DATA_LOSS;
-                case "hint_unproven" -> UNPROVEN;
+                
                 case "payment_unread" -> UNREAD;
                 case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
                 case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
@@ -123,7 +117,7 @@ final class Desk {
      * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
      *
      * @param offers the decisions that apply, although the product may still refuse them
-     * @param warns whether it shows other money that may have paid the debt
+     
      */
     record Page(
             int payment,
@@ -131,9 +125,8 @@ final class Desk {
             String version,
             Set<Verb> offers,
             List<Listed> outflows,
-            List<Listed> suspects,
-            List<Difference> differences,
-            boolean warns) {}
+            
+            List<Difference> differences) {}
 
     enum Verb {
         BOOK,
@@ -165,7 +158,7 @@ final class Desk {
                 case SEND_AGAIN -> "send it again";
                 case LOOK_AGAIN -> "look it up again";
                 case BOTH_OWED -> "both are owed";
-                case ALREADY_PAID -> "other money has paid it";
+                case ALREADY_PAID -> "it is already paid";
                 case CONFIRM -> "confirm " + id;
                 case DISMISS -> "dismiss " + Objects.requireNonNullElse(id, "its outflow");
                 case ACCEPT -> "accept the difference";
@@ -275,15 +268,12 @@ final class Desk {
                         .filter(verb -> choices.contains(resolution(verb)))
                         .collect(Collectors.toSet()),
                 standing.outflows().stream().map(Desk::listed).toList(),
-                standing.suspects().stream().map(Desk::listed).toList(),
+                
                 standing.cases().stream()
                         .filter(stored -> !stored.accepted())
                         .map(stored -> new Difference(
                                 stored.id(), Topic.of(stored.reason().word()), stored.operationKey()))
-                        .toList(),
-                standing.disputed()
-                        || !standing.suspects().isEmpty()
-                        || !standing.laterRefunds().isEmpty());
+                        .toList());
     }
 
     private static Listed listed(PaymentBooks.OutflowEntry entry) {
@@ -331,7 +321,7 @@ final class Desk {
         product.tick();
         Proposal.Details details = switch (command.verb()) {
             case BOOK, RECORD_TRANSFER -> Proposal.Details.forConfirmSucceeded(command.id(), command.number());
-            case ALREADY_PAID, CONFIRM, DISMISS -> ProposalDetails.ofOutflow(command.number());
+            case CONFIRM, DISMISS -> ProposalDetails.ofOutflow(command.number());
             case ACCEPT -> ProposalDetails.ofCase(command.number());
             case CLOSE_DISPUTE ->
                 ProposalDetails.ofDispute(command.id(), command.number() == 0 ? null : command.number());
@@ -383,6 +373,17 @@ final class Desk {
                 ? resolutions.approve(waiting.proposal(), waiting.effect(), SECOND, Resolutions.DecisionMode.SINGLE)
                 : resolutions.reject(waiting.proposal(), "not owed", FIRST);
         return !(answer instanceof ResolutionAnswer.Refused);
+    }
+
+    /** Returns whether the refund is cancelled. */
+    boolean cancel(Request request) {
+        product.tick();
+        return new Cancellations(transactions).cancel(Product.key(request), FIRST) instanceof CancelAnswer.Cancelled;
+    }
+
+    /** The balance that the payment's page shows. */
+    long refundable(int payment) {
+        return product.refundable(payment).orElseThrow();
     }
 
     void setPause(boolean paused, String reason) {

@@ -10,7 +10,7 @@ import java.util.Set;
  * One thing that an actor does. As text it is {@code kind:how@which}, such as {@code ask:30@1}.
  *
  * @param how one of the kind's options; empty if it has none
- * @param which picks the debt, refund or message, modulo how many there are, so that a move survives the removal of others
+ * @param which picks the item, refund or message, modulo how many there are, so that a move survives the removal of others
  */
 record Move(Kind kind, String how, int which) {
 
@@ -24,6 +24,7 @@ record Move(Kind kind, String how, int which) {
         // The shop, and another caller
         ASK(100, 10, EUROS),
         CANCEL(15, 2, ""),
+        CANCEL_FIRST(10, 2, EUROS),
         OTHER_PAYMENT(12, 3, ""),
         MARK(10, 5, "set clear"),
         MISSTATE_CURRENCY(3, 4, ""),
@@ -37,8 +38,9 @@ record Move(Kind kind, String how, int which) {
         COMPLETE(70, 10, ""),
         RETURN(50, 8, "failed reversed"),
         TAKE_BACK(15, 10, ""),
-        DASHBOARD(40, 5, EUROS + " 5 5"),
-        DISPUTE(25, 5, EUROS),
+        DASHBOARD(40, 5, EUROS),
+        GOODWILL(15, 3, "5 15"),
+        DISPUTE(25, 5, EUROS + " 10 10"),
         END_DISPUTE(60, 5, "lost won"),
         REOPEN(30, 5, ""),
         PARTIAL_CAPTURE(3, 4, ""),
@@ -57,9 +59,11 @@ record Move(Kind kind, String how, int which) {
         RESTORE(0, 0, "by_the_guide late_cancels"),
         RECOVER(0, 0, ""),
         // The operators
-        PAUSE(15, 4, "maintenance dispute_lost exceeds_refundable refunded_outside request_altered"),
+        PAUSE(15, 4, ""),
         RESUME(70, 3, ""),
         OPERATOR_ASKS(15, 5, EUROS),
+        DESK_REFUND(15, 5, EUROS),
+        OPERATOR_CANCELS(15, 3, ""),
         OPERATOR_REPLACES(15, 10, ""),
         APPROVE_REQUEST(75, 10, ""),
         REJECT_REQUEST(25, 5, ""),
@@ -109,7 +113,7 @@ record Move(Kind kind, String how, int which) {
         EMPTY_BALANCE(50, 4, ""),
         TOP_UP(100, 8, "");
 
-        /** These occur only in stories with sellers. */
+        /** These occur only in scenarios with sellers. */
         static final Set<Kind> OF_SELLERS = EnumSet.range(DISCONNECT, TOP_UP);
 
         /** These occur only in the themes of batches. */
@@ -118,10 +122,8 @@ record Move(Kind kind, String how, int which) {
         /** These occur only in the themes of a shop with a past. */
         static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);
 
-        /** What may happen in a story without a fault. */
-        static final Set<Kind> EVERYDAY = EnumSet.of(
-                ASK,
-                CANCEL,
+        /** What may happen in a scenario without a fault. */
+        static final Set<Kind> EVERYDAY = EnumSet.of(ASK, CANCEL, CANCEL_FIRST, OPERATOR_CANCELS,
                 OTHER_PAYMENT,
                 WEBHOOKS,
                 DELIVER,
@@ -138,8 +140,7 @@ record Move(Kind kind, String how, int which) {
         static final Set<Kind> ROUTINE = EnumSet.of(
                 ASK,
                 ASK_FOR_ALL,
-                ASK_AS_SEEN,
-                CANCEL,
+                ASK_AS_SEEN, CANCEL, CANCEL_FIRST,
                 OTHER_PAYMENT,
                 NEXT_SEND,
                 LOOK_UPS,
@@ -154,7 +155,11 @@ record Move(Kind kind, String how, int which) {
                 RESUME,
                 APPROVE_REQUEST);
 
-        /** In how many of a hundred stories it may occur. */
+        /** These are exceptional events or false statements whenever they are possible. */
+        static final Set<Kind> EXCEPTIONAL = EnumSet.of(MISSTATE_CURRENCY, STRANGER_ASKS, RETURN, TAKE_BACK, DASHBOARD, GOODWILL, DISPUTE, VANISH,
+                TRANSFER_ANYWAY, OLD_REFUND, OLD_TRANSFER, MISREGISTER, DISCONNECT, EMPTY_BALANCE);
+
+        /** In how many of a hundred scenarios it may occur. */
         final int share;
 
         /** How often it is tried there, compared with the others. Most tries of a decision find nothing to decide. */
@@ -176,8 +181,8 @@ record Move(Kind kind, String how, int which) {
         Move any(Random random, String favourite) {
             List<String> ways = options();
             String way = ways.get(random.nextInt(ways.size()));
-            // Most moves pick the first candidate. A dashboard refund is often for another debt.
-            int which = Math.max(0, this == DASHBOARD ? random.nextInt(4) - 1 : random.nextInt(9) - 6);
+            // Most moves pick the first candidate. A dashboard or desk refund is often for another item.
+            int which = Math.max(0, this == DASHBOARD || this == DESK_REFUND || this == OPERATOR_ASKS ? random.nextInt(4) - 1 : random.nextInt(9) - 6);
             return new Move(this, favourite != null && ways.contains(favourite) ? favourite : way, which);
         }
     }
@@ -199,10 +204,12 @@ record Move(Kind kind, String how, int which) {
                 target.length > 1 ? Integer.parseInt(target[1]) : 0);
     }
 
-    boolean isExceptionalSend() {
-        return kind == Kind.NEXT_SEND
-                && Set.of("declined", "no_funds", "fails", "pays_less", "pays_more")
-                        .contains(how);
+    boolean isExceptional() {
+        return switch (kind) {
+            case NEXT_SEND -> Set.of("declined", "no_funds", "fails", "pays_less", "pays_more").contains(how);
+            case UPLOAD -> !how.equals("true");
+            default -> Kind.EXCEPTIONAL.contains(kind);
+        };
     }
 
     /** For a move whose option is an amount in euros. */

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Objects;
 
-/** The HTTP server behind which the provider of the present story answers. The story's thread waits while it does. */
+/** The HTTP server behind which the provider of the present scenario answers. The scenario's thread waits while it does. */
 final class Network implements AutoCloseable {
 
     private final HttpServer server;

@@ -7,8 +7,6 @@ import dev.refundfence.simulator.Desk.Page;
 import dev.refundfence.simulator.Desk.Topic;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Decision;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
@@ -23,8 +21,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The people at the desk. An honest operator searches the provider's dashboard for the refund's own key, but looks for other
- * money only if the page warns of it. One operator alone may lie, and the second never signs a lie.
+ * The people at the desk. An honest operator searches the provider's dashboard for the refund's own key. Operators look for other
+ * refunds of the same item only before they answer "both are owed" or "already paid", so everywhere else the product must stop a
+ * duplicate. One operator alone may lie, and the second never approves a lie.
  */
 final class Operators {
 
@@ -32,24 +31,24 @@ final class Operators {
 
     private record Proposed(Page page, Command command, long id) {}
 
-    /** {@code foundCovered}: what {@link #findsDebtCovered} said when it was opened. The operator does not search again. */
+    /** {@code foundCovered}: what {@link #isItemCovered} said when it was opened. The operator does not search again. */
     private record OpenPage(Page page, boolean foundCovered) {}
 
     private final Truth truth;
     private final Desk desk;
     private final Shop shop;
-    private final MoneyJudge money;
-    private final ProgressJudge progress;
+    private final Checker checker;
+ private final Violations violations;
     private final Workers workers;
     private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
 
-    Operators(Truth truth, Desk desk, Shop shop, MoneyJudge money, ProgressJudge progress, Workers workers) {
+    Operators(Truth truth, Desk desk, Shop shop, Checker checker, Violations violations, Workers workers) {
         this.truth = truth;
         this.desk = desk;
         this.shop = shop;
-        this.money = money;
-        this.progress = progress;
+        this.checker = checker;
+ this.violations = violations;
         this.workers = workers;
     }
 
@@ -58,11 +57,11 @@ final class Operators {
         return request != null && answerRequest(request, approve);
     }
 
-    /** Approves what callers are owed, and withdraws what an operator asked for. Returns whether there was any. */
+    /** Approves all that waits for an approval. Returns whether there was any. */
     boolean answerAllRequests() {
         boolean any = false;
         for (Request request : awaitingApproval()) {
-            any |= (request.asker != Asker.OPERATOR && answerRequest(request, true)) || answerRequest(request, false);
+            any |= answerRequest(request, true);
         }
         return any;
     }
@@ -72,26 +71,53 @@ final class Operators {
     }
 
     private boolean answerRequest(Request request, boolean approve) {
-        if ((approve && findsDebtCovered(desk.open(request))) || !desk.answerRequest(request, approve)) {
+        if (!desk.answerRequest(request, approve)) {
             return false;
         }
         request.approved = approve;
-        request.heard = approve ? request.heard : Heard.CANCELLED;
-        return truth.say("An operator " + (approve ? "approves " : "rejects ") + request.key + ".");
+        truth.say("An operator " + (approve ? "approves " : "rejects ") + request.key + ".");
+ return approve || shop.cancelled(request);
     }
 
+    /** An operator requests a refund in place of one that has ended unpaid. */
     boolean replace(Move move) {
         shop.listen();
-        Request failed = move.pick(truth.requests(request -> request.asker == Asker.SHOP && request.heard.isUnpaid()));
-        // A refusal that is not stored has no page.
-        if (failed == null || desk.open(failed) == null || findsDebtCovered(desk.open(failed))) {
-            return false;
+        Request unpaid = move.pick(truth.requests(request -> request.asker == Asker.SHOP && request.heard.isUnpaid() && request.cents > 0));
+        return unpaid != null && refundAtDesk(unpaid.item, unpaid.cents);
+    }
+
+    /** An operator requests a refund, and a second one approves it at once. */
+    boolean refundAtDesk(int item, long cents) {
+        Request request = shop.askAtDesk(item, cents);
+        if (request != null) {
+            approveIfAccepted(request);
         }
-        Request request = shop.replace(failed);
+        return request != null;
+    }
+
+    private void approveIfAccepted(Request request) {
         if (request.acceptedAt > 0) {
             answerRequest(request, true);
         }
+    }
+
+    /** The customer has taken a voucher, so an operator stops the refund. */
+    boolean cancel(Move move) {
+        shop.listen();
+        Request request = move.pick(truth.requests(any -> any.heard == Heard.ACCEPTED && !any.isWithdrawn && !any.isLost));
+        if (request == null) {
+            return false;
+        }
+        if (!cancel(request)) {
+            checker.cancelRejected(request);
+            truth.say("An operator is too late to cancel " + request.key + ".");
+        }
         return true;
+    }
+
+    /** Returns whether the product has cancelled the refund. */
+    boolean cancel(Request request) {
+        return desk.cancel(request) && truth.say("An operator cancels " + request.key + ".") && shop.cancelled(request);
     }
 
     boolean openPage(Move move) {
@@ -99,8 +125,7 @@ final class Operators {
         if (request == null || openPages.containsKey(request)) {
             return false;
         }
-        Page page = desk.open(request);
-        openPages.put(request, new OpenPage(page, findsDebtCovered(page)));
+        openPages.put(request, openNow(request));
         return truth.say("An operator opens the page of " + request.key + " and leaves it open.");
     }
 
@@ -132,7 +157,7 @@ final class Operators {
             case "book" -> book(own, "");
             case "book_mistyped" -> book(own, "x");
             case "book_dashboard" -> own.isEmpty() ? book(unbookedInDashboard(request), "") : null;
-            case "already_paid" -> alreadyPaid(desk.open(request), true);
+            
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
@@ -147,8 +172,7 @@ final class Operators {
     }
 
     private OpenPage openNow(Request request) {
-        Page page = desk.open(request);
-        return new OpenPage(page, findsDebtCovered(page));
+        return new OpenPage(desk.open(request), isItemCovered(request));
     }
 
     boolean approve(Move move) {
@@ -193,15 +217,23 @@ final class Operators {
             record(page, command, null, "One operator, true or not, " + words(answer, page, command));
         }
         if (answer instanceof Answer.Applied) {
-            applied(page, command);
-            money.appliedWithoutApproval(page, command);
+            requireAllowedAlone(page, command);
+ truth.falseStatements.add(page.payment());
+ applied(page, command);
+ }
+ return answer;
+ }
+
+    private void requireAllowedAlone(Page page, Command command) {
+        // Every refund in a scenario is larger than the limit for acting alone.
+        if (page.request() != null && command.verb() != Verb.LOOK_AGAIN) {
+            violations.inAnyTier("one operator makes a decision that needs two", command.words());
         }
-        return answer;
     }
 
     /** Two operators who know the truth confirm or dismiss one outflow that our records have wrong or in doubt. */
     boolean overrule(Move move) {
-        Page page = truth.hasFault() ? desk.open(truth.payment) : null;
+        Page page = truth.hasFault ? desk.open(truth.payment) : null;
         Command command = page == null ? null : move.pick(corrections(page));
         return command != null && isTaken(submit(page, command, true));
     }
@@ -218,8 +250,7 @@ final class Operators {
             desk.decide(desk.open(request.payment()), record);
         }
         truth.transfer(request);
-        truth.doubt(request.payment(), Doubt.OPERATORS_ACT);
-        return truth.fault("An operator has paid the debt of " + request.key + " by a transfer, and records that.");
+        return truth.fault("An operator has paid the item of " + request.key + " by a transfer, and records that.");
     }
 
     List<Command> corrections(Page page) {
@@ -239,15 +270,9 @@ final class Operators {
         return truth.payoutsOf(payment, payout -> payout.isLive() && payout.id.equals(outflow.reference()));
     }
 
-    /** Names a suspect that has really paid the debt, wholly or {@code inPart}; null if there is none. */
-    Command alreadyPaid(Page page, boolean inPart) {
-        return page.suspects().stream()
-                .filter(suspect -> suspect.isConfirmed() && (inPart || suspect.cents() >= page.request().cents))
-                .filter(suspect -> payoutsOf(page.payment(), suspect).stream()
-                        .anyMatch(payout -> payout.debt == page.request().debt))
-                .map(suspect -> new Command(Verb.ALREADY_PAID, null, suspect.id()))
-                .findFirst()
-                .orElse(null);
+    /** What the customer has got for the request's item. An open dispute is not decided yet. */
+    long receivedFor(Request request) {
+        return truth.gone(payout -> payout.item == request.item && !payout.isOpenDispute());
     }
 
     private boolean isHonest(OpenPage open, Command command) {
@@ -263,22 +288,20 @@ final class Operators {
                                 && payout.status == Status.PAID)
                         .isEmpty();
             case LOOK_AGAIN -> true;
-            case NOTHING_MOVED, ALREADY_PAID -> unpaid;
-            case SEND_AGAIN, TRANSFER -> unpaid && !unwanted && !open.foundCovered();
+            case NOTHING_MOVED -> unpaid;
+ case ALREADY_PAID -> unpaid && receivedFor(request) > 0;
+            case SEND_AGAIN, TRANSFER -> unpaid && !unwanted;
             case BOTH_OWED -> !unwanted && !open.foundCovered();
             case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER, CLOSE_DISPUTE -> false;
         };
     }
 
-    private boolean findsDebtCovered(Page page) {
-        return page.warns() && isDebtCovered(page.request());
-    }
 
-    /** Whether the debt is paid, or another request for it is under way. */
-    boolean isDebtCovered(Request own) {
+    /** Whether the item is paid, or another request for it is under way. */
+    boolean isItemCovered(Request own) {
         shop.listen();
-        return truth.gone(payout -> payout.debt == own.debt) > 0
-                || !truth.requests(other -> other != own && other.debt == own.debt && !other.heard.isUnpaid())
+        return truth.gone(payout -> payout.item == own.item) > 0
+                || !truth.requests(other -> other != own && other.item == own.item && !other.heard.isUnpaid())
                         .isEmpty();
     }
 
@@ -290,15 +313,13 @@ final class Operators {
     Answer submit(Page page, Command command, boolean atOnce, String reason) {
         Request request = page.request();
         Answer answer = desk.decide(page, command);
-        if (answer instanceof Answer.LookUpFirst) {
-            progress.lookUpIsDemanded(request);
-        }
+        
         if (!isTaken(answer)) {
             return answer;
         }
         record(page, command, reason, "An operator " + words(answer, page, command));
         if (command.verb() == Verb.TRANSFER && transfersFor(request).isEmpty()) {
-            money.transferAccepted(request, page.warns());
+            checker.manualPayoutStarts(request);
             truth.transfer(request).request = request;
         }
         if (answer instanceof Answer.Waits(long proposal)) {
@@ -307,23 +328,20 @@ final class Operators {
                 approve(proposals.getLast());
             }
         } else {
-            applied(page, command);
-            money.appliedWithoutApproval(page, command);
+            requireAllowedAlone(page, command);
+ applied(page, command);
         }
         return answer;
     }
 
     private void record(Page page, Command command, String reason, String line) {
         truth.fault(line);
-        if (page.request() != null) {
-            page.request().hasProposal = true;
-        }
-        truth.decisions.add(new Decision(page.payment(), command.verb(), reason));
+        truth.decisions.add(reason == null ? "own initiative" : reason);
         if (command.verb() == Verb.BOOK && command.id().endsWith("x")) {
-            truth.doubt(page.payment(), Doubt.FALSE_INPUT);
+            truth.falseStatements.add(page.payment());
         }
         if (reason == null) {
-            truth.doubt(page.payment(), Doubt.OPERATORS_ACT);
+            truth.interventions.add(page.payment());
         }
     }
 
@@ -336,8 +354,9 @@ final class Operators {
             return false;
         }
         proposals.remove(proposed);
-        applied(proposed.page(), proposed.command());
-        return truth.say("A second operator approves that for " + name(proposed.page()) + ".");
+ truth.say("A second operator approves that for " + name(proposed.page()) + ".");
+ applied(proposed.page(), proposed.command());
+ return true;
     }
 
     private void applied(Page page, Command command) {
@@ -357,21 +376,26 @@ final class Operators {
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
             return;
         }
-        request.hasProposal = false;
+        
         request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
         if (command.verb() == Verb.NOTHING_MOVED) {
             truth.payouts(own -> own.request == request && own.hasVanished).forEach(own -> own.statusIsTold = true);
         }
-        if (command.verb() == Verb.BOTH_OWED) {
-            request.owedBeside.addAll(truth.live(payout -> payout.toldAt > 0));
-        }
-        if (command.verb() == Verb.SEND_AGAIN) {
-            request.metSilence = truth.isSilentAbout(request.payment());
-        }
+        if (command.verb() == Verb.ALREADY_PAID) {
+ refundDifference(request);
+ }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {
             booked.request = request;
             truth.tell(booked);
+        }
+    }
+
+    /** For example, support has refunded 25 of the 30 that the shop requests. Operators then refund the other 5 at the desk. */
+    private void refundDifference(Request request) {
+        long difference = Math.min(request.cents - receivedFor(request), desk.refundable(request.payment()));
+        if (difference > 0) {
+            approveIfAccepted(shop.submitAtDesk(request.item, difference));
         }
     }
 
@@ -387,7 +411,7 @@ final class Operators {
 
     private List<Payout> unbookedInDashboard(Request request) {
         return truth.live(
-                payout -> payout.way == Way.DASHBOARD && payout.debt == request.debt && payout.request == null);
+                payout -> payout.way == Way.DASHBOARD && payout.item == request.item && payout.request == null);
     }
 
     List<Payout> transfersFor(Request request) {
@@ -396,7 +420,7 @@ final class Operators {
 
     /** The refunds that are listed as cases, and those that ended unpaid. */
     private List<Request> onDesk() {
-        if (!truth.hasFault() && workers.plan().cases().isEmpty()) {
+        if (!truth.hasFault && workers.plan().cases().isEmpty()) {
             return List.of();
         }
         shop.listen();

@@ -1,6 +1,5 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.simulator.Truth.Doubt;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,63 +10,54 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A year of an ordinary shop at one provider, with the mix that docs/how-to/test.md publishes. Each payment is a story of its own. Most
- * are the same story, and a story always ends alike, so each different one is played once and counts as often as it was drawn.
+ * A year of an ordinary shop at one provider, with the mix that docs/how-to/test.md publishes. Each payment is a scenario of its own. Most
+ * are the same scenario, and a scenario always ends alike, so each different one is played once and counts as often as it was drawn.
  *
- * @param refunds how many the shop asked for
- * @param decisions by the payment's real doubts and the product's reason; approvals of large refunds are not among them
- * @param violations by symptom, the number of payments
- * @param examples by symptom, the most frequent story
+ * @param refunds how many were requested
+ * @param decisions by the product's reason; approvals of large refunds are not among them
+ * @param violations by invariant, the number of payments
+ * @param examples by invariant, the most frequent scenario
  */
 record OrdinaryYear(
         String provider,
-        int refunds,
-        Map<String, Integer> decisions,
+        int goodwillEuros,
+ int refunds, Map<String, Integer> decisions,
         Map<String, Integer> violations,
-        Map<String, Story> examples) {
+        Map<String, Scenario> examples) {
 
-    static OrdinaryYear play(String provider, int refunds, long seed) {
-        Mix mix = new Mix(Simulator.random(seed));
-        Map<Story, Integer> drawn = new LinkedHashMap<>();
+    static OrdinaryYear play(String provider, int refunds, int goodwillEuros) {
+        Mix mix = new Mix(Simulator.random(1), goodwillEuros);
+        Map<Scenario, Integer> drawn = new LinkedHashMap<>();
         while (mix.refunds < refunds) {
-            drawn.merge(Story.parse(provider + "," + String.join(",", mix.payment())), 1, Integer::sum);
+            drawn.merge(Scenario.parse(provider + "," + String.join(",", mix.payment())), 1, Integer::sum);
         }
-        List<Story> stories = new ArrayList<>(drawn.keySet());
-        stories.sort((one, other) -> drawn.get(other) - drawn.get(one));
-        List<Result> results = Simulator.forEach(stories, Simulator::play);
-        var year = new OrdinaryYear(provider, mix.refunds, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
-        for (int i = 0; i < stories.size(); i++) {
-            year.add(results.get(i), drawn.get(stories.get(i)));
+        List<Scenario> scenarios = new ArrayList<>(drawn.keySet());
+        scenarios.sort((one, other) -> drawn.get(other) - drawn.get(one));
+        List<Result> results = Simulator.forEach(scenarios, Simulator::play);
+        var year = new OrdinaryYear(provider, goodwillEuros, mix.refunds, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        for (int i = 0; i < scenarios.size(); i++) {
+            year.add(results.get(i), drawn.get(scenarios.get(i)));
         }
         return year;
     }
 
     private void add(Result result, int times) {
-        for (Result.Decided decided : result.decisions()) {
-            decisions.merge(words(decided.doubts()) + ": " + decided.reason(), times, Integer::sum);
-        }
-        for (String symptom : result.symptoms()) {
-            violations.merge(symptom, times, Integer::sum);
-            examples.putIfAbsent(symptom, result.story());
+        result.decisions().forEach(reason -> decisions.merge(reason, times, Integer::sum));
+        if (result.hasViolation()) {
+            violations.merge(result.violation(), times, Integer::sum);
+            examples.putIfAbsent(result.violation(), result.scenario());
         }
     }
 
-    private static String words(Set<Doubt> doubts) {
-        return doubts.isEmpty() ? "no doubt" : doubts.stream().map(Doubt::word).collect(Collectors.joining(" and "));
-    }
 
     @Override
     public String toString() {
         int all = decisions.values().stream().mapToInt(Integer::intValue).sum();
-        int money = violations.entrySet().stream()
-                .filter(symptom -> symptom.getKey().startsWith("M"))
-                .mapToInt(Map.Entry::getValue)
-                .sum();
-        var text = new StringBuilder("%s: %d refunds, %.1f decisions for each 1,000, %d violations of money%n"
-                .formatted(provider, refunds, all * 1_000.0 / refunds, money));
+        var text = new StringBuilder("%s with goodwill of %d: %d refunds, %.1f decisions per 1,000%n"
+                .formatted(provider, goodwillEuros, refunds, all * 1_000.0 / refunds));
         decisions.forEach((cause, count) -> text.append("  %6.1f %s%n".formatted(count * 1_000.0 / refunds, cause)));
         violations.forEach(
-                (symptom, count) -> text.append("  %4d x %s: %s%n".formatted(count, symptom, examples.get(symptom))));
+                (violation, count) -> text.append("  %4d x %s: %s%n".formatted(count, violation, examples.get(violation))));
         return text.toString();
     }
 
@@ -76,33 +66,52 @@ record OrdinaryYear(
 
         private final Random random;
         private final List<String> moves = new ArrayList<>();
+        private final String goodwillMove;
         private int refunds;
 
-        Mix(Random random) {
+        Mix(Random random, int goodwillEuros) {
             this.random = random;
+            goodwillMove = "goodwill:" + goodwillEuros;
         }
 
         List<String> payment() {
             moves.clear();
+            if (happens(3)) {
+                deskRefund("30");
+                return moves;
+            }
             int goodwill = random.nextInt(100);
-            // Goodwill is for a debt of its own, so the shop then refunds only a part.
-            List<String> amounts =
-                    goodwill >= 10 && happens(40) ? List.of("100") : happens(75) ? List.of("30") : List.of("30", "25");
-            if (goodwill < 6) {
-                reported("dashboard:5");
-                moves.add("wait:30d");
-            } else if (goodwill < 7) {
-                reported("dashboard:5");
-                moves.add("wait:2h");
+            boolean hasDeskRefund = happens(1);
+            boolean isDeskFirst = happens(50);
+            // After goodwill or a desk refund, the shop refunds only a part of the payment.
+            List<String> amounts = goodwill >= 10 && !hasDeskRefund && happens(40)
+                    ? List.of("100")
+                    : happens(75) ? List.of("30") : List.of("30", "25");
+            if (goodwill < 7) {
+                reported(goodwillMove);
+                moves.add(goodwill < 6 ? "wait:30d" : "wait:2h");
+            }
+            if (hasDeskRefund && isDeskFirst) {
+                deskRefund("25@5");
             }
             if (happens(0.2)) {
                 chargeback();
             }
-            for (int debt = 0; debt < amounts.size(); debt++) {
-                refund(amounts.get(debt) + "@" + debt);
+            boolean hasPartialDispute = happens(0.2);
+            if (hasPartialDispute) {
+                reported("dispute:10@6");
+            }
+            for (int item = 0; item < amounts.size(); item++) {
+                refund(amounts.get(item) + "@" + item);
+            }
+            if (hasPartialDispute) {
+                endDispute();
+            }
+            if (hasDeskRefund && !isDeskFirst) {
+                deskRefund("25@5");
             }
             if (goodwill >= 7 && goodwill < 10) {
-                reported("dashboard:5");
+                reported(goodwillMove);
             }
             if (happens(0.3)) {
                 chargeback();
@@ -110,16 +119,33 @@ record OrdinaryYear(
             return moves;
         }
 
-        private void refund(String amountAndDebt) {
+        private void deskRefund(String amountAndItem) {
             refunds++;
+            reported("desk_refund:" + amountAndItem);
+            moves.add("wait:2d");
+        }
+
+        private void refund(String amountAndItem) {
+            refunds++;
+            if (happens(1)) {
+                // The pause stands for the queue in which a refund waits while it can be cancelled.
+                moves.addAll(List.of("pause", "ask:" + amountAndItem, "cancel", "resume"));
+                return;
+            }
+            if (happens(0.1)) {
+                moves.add("cancel_first:" + amountAndItem);
+                return;
+            }
             if (happens(0.2)) {
-                reported("dashboard:" + amountAndDebt);
+                reported("dashboard:" + amountAndItem);
+            } else if (happens(0.1)) {
+                deskRefund(amountAndItem);
             }
             String trouble = trouble();
             if (trouble != null) {
                 moves.add(trouble);
             }
-            reported("ask:" + amountAndDebt, "approve_request");
+            reported("ask:" + amountAndItem, "approve_request");
 
             moves.add("wait:2d");
             if ("next_send:pending".equals(trouble)) {
@@ -127,7 +153,7 @@ record OrdinaryYear(
             }
             if (happens(0.3)) {
                 reported("return:reversed");
-                moves.addAll(List.of("wait:2d", "ask:" + amountAndDebt, "approve_request"));
+                moves.addAll(List.of("wait:2d", "ask:" + amountAndItem, "approve_request"));
             }
         }
 
@@ -151,6 +177,10 @@ record OrdinaryYear(
 
         private void chargeback() {
             reported("dispute:30@6");
+            endDispute();
+        }
+
+        private void endDispute() {
             moves.add("wait:30d");
             reported(happens(50) ? "end_dispute:lost" : "end_dispute:won");
         }

@@ -11,14 +11,14 @@ final class Pauses {
         this.desk = desk;
     }
 
-    boolean pause(Move move) {
+    boolean pause() {
         if (truth.paused) {
             return false;
         }
         truth.paused = true;
         truth.wasHeldUp = true;
-        desk.setPause(true, move.how());
-        return truth.say("An operator pauses sends, and writes \"" + move.how() + "\" as the reason.");
+        desk.setPause(true, "maintenance");
+        return truth.say("An operator pauses sends.");
     }
 
     boolean resume() {

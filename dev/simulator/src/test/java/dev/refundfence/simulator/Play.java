@@ -1,9 +1,14 @@
 package dev.refundfence.simulator;
 
+import java.util.Collections;
+
+import java.io.StringWriter;
+
+import java.io.PrintWriter;
+
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Product.Plan;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,14 +20,14 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Plays one story on one thread. After each move the workers do all that is due. After the last move the faults stop, operators work
+ * Plays one scenario on one thread. After each move the workers do all that is due. After the last move the faults stop, operators work
  * off the list, and the judges look at what is left.
  */
 final class Play implements Workers.Surroundings {
 
     /** Lets a test put a broken product in the real one's place. */
     interface Wiring {
-        Product wire(Stage stage, Story story, Truth truth, Product.Wire wire);
+        Product wire(Stage stage, Scenario scenario, Truth truth, Product.Wire wire);
     }
 
     private static final Duration A_DAY = Duration.ofHours(25);
@@ -30,15 +35,12 @@ final class Play implements Workers.Surroundings {
     private static final int MOST_DECISIONS = 25;
     private static final int MOST_REPEATS = 5;
 
-    private final Story story;
+    private final Scenario scenario;
     private final IntFunction<Move> moves;
     private final List<Move> played = new ArrayList<>();
     private final Truth truth = new Truth();
     private final Violations violations = new Violations(truth);
-    private final MoneyJudge money;
-    private final ProgressJudge progress;
-    private final InboxJudge inbox;
-    private final DebtJudge debts;
+    private final Checker checker;
     private final Provider provider;
     private final Workers workers;
     private final Product product;
@@ -56,59 +58,53 @@ final class Play implements Workers.Surroundings {
     private final BatchFiles batches;
 
     /** {@code moves} is told how many moves were played, and gives the next one to try; null at the end. */
-    Play(Stage stage, Wiring wiring, Story story, IntFunction<Move> moves) {
-        this.story = story;
+    Play(Stage stage, Wiring wiring, Scenario scenario, IntFunction<Move> moves) {
+        this.scenario = scenario;
         this.moves = moves;
-        money = new MoneyJudge(truth, story, violations, this::callersListen);
-        progress = new ProgressJudge(truth, story, violations, this::callersListen);
-        inbox = new InboxJudge(truth, story, violations, progress);
-        debts = new DebtJudge(truth, story, violations);
-        provider = new Provider(truth, story, money);
+        checker = new Checker(truth, scenario, violations);
+        provider = new Provider(truth, scenario, checker);
         workers = new Workers(
                 truth,
                 provider,
                 stage.network,
                 violations,
-                progress,
+                checker,
                 this,
-                wire -> wiring.wire(stage, story, truth, wire));
+                wire -> wiring.wire(stage, scenario, truth, wire));
         product = workers.product;
         desk = new Desk(product);
         pauses = new Pauses(truth, desk);
-        debit = new BankDebit(truth, story, provider, product);
-        uploads = new Uploads(truth, story, desk);
-        registrar = new Registrar(truth, story, provider, product, violations);
-        sellers = new Sellers(truth, story, registrar, product);
-        shop = new Shop(truth, product, registrar, money, progress);
-        changeOver = new ChangeOver(truth, story, provider, product, registrar, shop, violations);
-        operators = new Operators(truth, desk, shop, money, progress, workers);
-        closers = new CaseClosers(truth, story, desk, operators, workers);
-        batches = new BatchFiles(truth, story, provider, product, registrar, shop, money, violations);
+        debit = new BankDebit(truth, scenario, provider, product);
+        uploads = new Uploads(truth, scenario, desk);
+        registrar = new Registrar(truth, scenario, provider, product, violations);
+        sellers = new Sellers(truth, scenario, registrar, product);
+        shop = new Shop(truth, product, registrar, checker);
+        changeOver = new ChangeOver(truth, scenario, provider, product, registrar, shop, violations);
+        operators = new Operators(truth, desk, shop, checker, violations, workers);
+        closers = new CaseClosers(truth, scenario, desk, operators, workers);
+        batches = new BatchFiles(truth, provider, product, registrar, shop, checker, violations);
         restore = new Restore(truth, provider, workers, shop, registrar, desk, operators, uploads, violations);
     }
 
     Result play() {
         try {
             playWhile(() -> true);
-            if (!violations.endTheStory()) {
+            if (!violations.endScenario()) {
                 end();
             }
         } catch (RuntimeException e) {
-            violations.addLast("an exception: " + e.getClass().getSimpleName(), Result.stackTrace(e));
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            violations.inAnyTier("an exception: " + e.getClass().getSimpleName(), trace.toString());
         }
         callersListen();
+        Tier tier = Collections.max(truth.paymentsInUse().stream().map(payment -> Tier.of(truth, payment)).toList());
         return new Result(
-                story.with(played),
-                violations.all(),
-                violations.lines(),
-                outcome(),
-                decisions(),
-                violations.excuses(),
-                violations.doubts());
+                scenario.with(played), tier, violations.first(), violations.lines(), outcome(), truth.decisions, violations.exemptions());
     }
 
     private void playWhile(BooleanSupplier goOn) {
-        while (!violations.endTheStory() && goOn.getAsBoolean()) {
+        while (!violations.endScenario() && goOn.getAsBoolean()) {
             Move move = moves.apply(played.size());
             if (move == null) {
                 return;
@@ -130,17 +126,19 @@ final class Play implements Workers.Surroundings {
         return switch (move.kind()) {
             case ASK -> shop.ask(move);
             case CANCEL -> shop.cancel(move);
+            case CANCEL_FIRST -> shop.cancelBeforeRequest(move);
             case OTHER_PAYMENT -> shop.turnToOtherPayment();
             case MARK -> shop.mark(move);
             // Only Stripe's send names no currency, and only its payments have two ids.
-            case MISSTATE_CURRENCY -> story.isAt(Brand.STRIPE) && shop.misstateCurrency();
-            case STRANGER_ASKS -> story.isAt(Brand.STRIPE) && shop.askAs(Asker.STRANGER, move);
+            case MISSTATE_CURRENCY -> scenario.isAt(Brand.STRIPE) && shop.misstateCurrency();
+            case STRANGER_ASKS -> scenario.isAt(Brand.STRIPE) && shop.askAsStranger(move);
             case NEXT_SEND -> provider.spoilNextSend(move);
             case LOOK_UPS -> provider.switchLookUps(move);
             case COMPLETE -> provider.complete(move);
             case RETURN -> provider.giveBack(move);
             case TAKE_BACK -> provider.takeFailureBack(move);
-            case DASHBOARD -> provider.refundInDashboard(move);
+            case DASHBOARD -> provider.refundInDashboard(move.which(), move.cents());
+            case GOODWILL -> provider.refundInDashboard(Truth.GOODWILL_ITEM, move.cents());
             case DISPUTE -> provider.openDispute(move);
             case END_DISPUTE -> provider.endDispute(move);
             case REOPEN -> provider.reopenDispute(move);
@@ -157,9 +155,11 @@ final class Play implements Workers.Surroundings {
             case BACK_UP -> restore.backUp();
             case RESTORE -> restore.restore(move);
             case RECOVER -> restore.recover();
-            case PAUSE -> pauses.pause(move);
+            case PAUSE -> pauses.pause();
             case RESUME -> pauses.resume();
-            case OPERATOR_ASKS -> shop.askAs(Asker.OPERATOR, move);
+            case OPERATOR_ASKS -> shop.askAtDesk(truth.item(move.which()), move.cents()) != null;
+            case DESK_REFUND -> operators.refundAtDesk(truth.item(move.which()), move.cents());
+            case OPERATOR_CANCELS -> operators.cancel(move);
             case OPERATOR_REPLACES -> operators.replace(move);
             case APPROVE_REQUEST -> operators.answerRequest(move, true);
             case REJECT_REQUEST -> operators.answerRequest(move, false);
@@ -203,13 +203,6 @@ final class Play implements Workers.Surroundings {
         playWhile(() -> truth.workerIsStalled);
     }
 
-    @Override
-    public void workersAreIdle(Plan plan) {
-        money.idle(plan);
-        debts.idle(plan);
-        progress.idle(plan);
-        inbox.idle(plan);
-    }
 
     @Override
     public boolean sendLeaves(Truth.Request request, String providerPaymentId) {
@@ -221,7 +214,8 @@ final class Play implements Workers.Surroundings {
         registrar.readReturns();
     }
 
-    private void callersListen() {
+    @Override
+    public void callersListen() {
         shop.listen();
     }
 
@@ -229,7 +223,7 @@ final class Play implements Workers.Surroundings {
         if (truth.requests.isEmpty() && truth.payouts.isEmpty()) {
             return false;
         }
-        truth.hasTrouble |= truth.workerIsStalled;
+        truth.hasFault |= truth.workerIsStalled;
         if (batches.run()) {
             workers.startAfresh();
             workers.work();
@@ -246,8 +240,38 @@ final class Play implements Workers.Surroundings {
             workers.startAfresh();
             workers.work();
         }
-        shop.listen();
-        debts.requireInInbox(workers.plan(), desk::inbox);
+        stopFaults();
+        if (truth.mistake != null) {
+            checker.requireOpenRefundsInInbox(desk::inbox);
+            violations.endWith(Exemption.UNVERIFIABLE_REGISTRATION);
+            return;
+        }
+        closeDisputes();
+        for (int day = 0; day < MOST_REPEATS && restore.repeatLostRequests(); day++) {
+            settle();
+            closeCases();
+        }
+        if (shop.repeatRejected()) {
+            settle();
+        }
+        checker.requireOpenRefundsInInbox(desk::inbox);
+        closeCases();
+        if (!violations.endScenario() && uploads.uploadTrueFile()) {
+            settle();
+            closeDisputes();
+        }
+        checkResult();
+        if (closeCases()) {
+            cases().forEach(open -> violations.inTiers1And2(
+                    open.payment(), "nobody can close the case " + open.reason(), String.valueOf(open.key())));
+            checkResult();
+        }
+        checker.requireAnnounced(product::announcedOutsideMoney);
+        batches.atEnd();
+        restore.atEnd();
+    }
+
+    private void stopFaults() {
         truth.say("The faults stop.");
         sellers.calmDown();
         registrar.catchUp();
@@ -258,60 +282,26 @@ final class Play implements Workers.Surroundings {
         pauses.resume();
         rest();
         settle();
-        if (truth.booksAreMisled) {
-            debts.atRest(workers.plan(), desk::inbox);
-            product.audit().forEach(money::miscounted);
-            return;
-        }
-        closeDisputes();
-        for (int day = 0; day < MOST_REPEATS && restore.repeatLostRequests(); day++) {
-            settle();
-            closeCases();
-        }
-        if (!truth.requests(request -> request.acceptedAt == 0).isEmpty()) {
-            shop.repeatRefused();
-            settle();
-        }
-        debts.requireInInbox(workers.plan(), desk::inbox);
-        progress.beforeFile(workers.plan());
-        money.beforeFile(product::books, cases());
-        closeCases();
-        uploadLastFile();
-        if (violations.endTheStory()) {
-            return;
-        }
-        product.audit().forEach(money::miscounted);
-        money.atRest(product::books, cases());
-        if (closeCases()) {
-            product.audit().forEach(money::miscounted);
-            money.afterClosing(product::books, cases());
-        }
-        debts.atRest(workers.plan(), desk::inbox);
-        debts.atEnd(workers.plan(), product::announcedOutsideMoney);
-        progress.atEnd();
-        batches.atEnd();
-        restore.atEnd();
     }
 
-    private void uploadLastFile() {
-        List<Integer> upToDate = truth.paymentsInUse().stream()
-                .filter(payment -> progress.isUpToDate(payment, workers.plan()))
-                .toList();
-        upToDate.forEach(money::upToDate);
-        if (!violations.endTheStory() && uploads.uploadTrueFile()) {
-            settle();
-            closeDisputes();
-            progress.afterFileWithoutNews(upToDate, workers.plan().cases());
+    private void checkResult() {
+        List<Case> cases = cases();
+        checker.requirePaidOnceOrInInbox(desk::inbox);
+        for (int payment : truth.paymentsInUse()) {
+            if (cases.stream().noneMatch(open -> open.payment() == payment)) {
+                checker.requireRecorded(payment, product.books(payment));
+            }
         }
+        product.audit().forEach(difference -> violations.inAnyTier("the stored sums or cases differ from a recount", difference));
     }
 
     /** Lets time pass until no refund and no hint has a timer, and no refund waits for its approval. */
     private void rest() {
         workers.startAfresh();
         workers.work();
-        for (int round = 0; !violations.endTheStory(); round++) {
+        for (int round = 0; !violations.endScenario(); round++) {
             if (round == MOST_ROUNDS) {
-                progress.neverRests();
+                violations.inAnyTier("the workers never come to rest", "");
             }
             if (batches.run() || restore.approveHeldRefunds() || operators.answerAllRequests()) {
                 workers.startAfresh();
@@ -333,11 +323,11 @@ final class Play implements Workers.Surroundings {
     /** All disputes have ended by now. Where the product cannot find that out, operators tell it. */
     private void closeDisputes() {
         for (int payment : Set.copyOf(workers.plan().disputed())) {
-            if (!story.contract().capabilities().readsPayment()) {
+            if (!scenario.contract().capabilities().readsPayment()) {
                 closeDispute(payment);
             }
             if (workers.plan().disputed().contains(payment)) {
-                progress.staysDisputed(payment);
+                violations.inTiers1And2(payment, "a dispute has ended, and nobody can close it", "payment " + payment);
             }
         }
     }
@@ -357,12 +347,12 @@ final class Play implements Workers.Surroundings {
     /** Returns whether there were any. */
     private boolean closeCases() {
         List<Case> cases = cases();
-        if (cases.isEmpty() || violations.endTheStory()) {
+        if (cases.isEmpty() || violations.endScenario()) {
             return false;
         }
         truth.say("Two operators who know the truth take the cases: "
                 + cases.stream().map(Case::reason).toList() + ".");
-        for (int step = 0; step < MOST_DECISIONS && !violations.endTheStory() && closers.step(cases); step++) {
+        for (int step = 0; step < MOST_DECISIONS && !violations.endScenario() && closers.step(cases); step++) {
             rest();
             if (workers.plan().cases().isEmpty()) {
                 settle();
@@ -375,9 +365,7 @@ final class Play implements Workers.Surroundings {
     /** The desk's list. It is slow to read, and empty unless a refund or a payment has a case or somebody has proposed something. */
     private List<Case> cases() {
         shop.listen();
-        boolean mayHaveProposal = truth.paymentsInUse().stream()
-                .anyMatch(payment -> truth.doubts(payment).contains(Doubt.OPERATORS_ACT));
-        return workers.plan().cases().isEmpty() && !mayHaveProposal ? List.of() : desk.cases();
+        return workers.plan().cases().isEmpty() && truth.decisions.isEmpty() && truth.interventions.isEmpty() ? List.of() : desk.cases();
     }
 
     /** What happened, in a form that is equal for two products that behave alike. */
@@ -393,10 +381,4 @@ final class Play implements Workers.Surroundings {
         return refunds + " | paid=" + Truth.euros(paid) + " | " + balances;
     }
 
-    private List<Result.Decided> decisions() {
-        return truth.decisions.stream()
-                .map(decision ->
-                        new Result.Decided(decision.verb(), decision.reason(), progress.doubts(decision.payment())))
-                .toList();
-    }
 }

@@ -84,7 +84,7 @@ import javax.sql.DataSource;
 
 /**
  * The product as callers, providers and Temporal reach it. This class, {@link Desk}, {@link BatchDesk} and {@link Stage} are the only ones that know the
- * store. They translate and wire as the application does, and judge nothing.
+ * store. They translate and wire as the application does, and check nothing.
  */
 class Product {
 
@@ -107,24 +107,20 @@ class Product {
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
                    COALESCE(review_reason, waits_for), state,
-                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled')),
-                   (SELECT type FROM outbox_events e WHERE e.job_id = j.id ORDER BY e.id DESC LIMIT 1)
+                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled'))
               FROM refund_jobs j WHERE NOT refused
-            UNION ALL SELECT 'look-up', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
+            UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
               FROM outflows WHERE next_look_up_at IS NOT NULL
-            UNION ALL SELECT 'unchecked', 0, payment_id, NULL, NULL, NULL, NULL, FALSE, NULL
-              FROM outflows WHERE (state = 'reported' OR (hint IS NOT NULL AND NOT (state = 'reversed' AND hint = 'failed')))
-               AND (payment_id IS NOT NULL OR next_look_up_at IS NOT NULL)
-            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
+            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE
               FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
-            UNION ALL SELECT 'payment', reserved_minor + refunded_minor + outside_minor, payment_id, NULL, read_due_at,
-                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open, NULL
+            UNION ALL SELECT 'payment', 0, payment_id, NULL, read_due_at,
+                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open
               FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id)""";
 
     /**
-     * One row of {@link #PLAN}. Of a payment, {@code id} is what is taken of it, and {@code state} is that of its requested read.
+     * One row of {@link #PLAN}. Of a payment, {@code state} is that of its requested read.
      *
-     * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a look-up is for a hint, or a payment is disputed
+     * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a lookup is for a hint, or a payment is disputed
      */
     private record Row(
             String kind,
@@ -134,10 +130,8 @@ class Product {
             Instant at,
             String reason,
             String state,
-            boolean flag,
-            String lastEvent) {
-
-        static Row of(ResultSet row) throws SQLException {
+            boolean flag) {
+ static Row of(ResultSet row) throws SQLException {
             LocalDateTime at = row.getObject(5, LocalDateTime.class);
             return new Row(
                     row.getString(1),
@@ -147,8 +141,7 @@ class Product {
                     at == null ? null : at.toInstant(ZoneOffset.UTC),
                     row.getString(6),
                     row.getString(7),
-                    row.getBoolean(8),
-                    row.getString(9));
+                    row.getBoolean(8));
         }
     }
 
@@ -156,7 +149,7 @@ class Product {
     interface Wire {
         void sendLeaves(String operationKey, String providerPaymentId);
 
-        /** Whether the reply to a send or a look-up arrives. It may stall the worker, or throw. */
+        /** Whether the reply to a send or a lookup arrives. It may stall the worker, or throw. */
         boolean replyArrives();
 
         /** What a read of the payment has seen always arrives. */
@@ -195,11 +188,9 @@ class Product {
         }
     }
 
-    /** An accepted refund. {@code lastEvent}: the type of its newest event; null if it has none. */
-    record Stored(RefundState state, String lastEvent) {}
 
     /**
-     * The look-up of outflow {@code id}, or a read of {@code payment} if that is not null.
+     * The lookup of outflow {@code id}, or a read of {@code payment} if that is not null.
      *
      * @param followsHint whether something is in doubt until it is made
      */
@@ -211,42 +202,18 @@ class Product {
      * @param refunds the oldest first
      * @param cases the reviews and cases, without their proposals
      * @param disputed the payments that take no refund because of a dispute
-     * @param unchecked the payments with a report that the product has yet to confirm or refute
-     * @param taken by payment, all that is reserved or has left
+     * @param states by key, the states of the accepted refunds
      */
     record Plan(
             List<Open> refunds,
             List<LookUp> lookUps,
             List<Case> cases,
             Set<Integer> disputed,
-            Set<Integer> unchecked,
-            Map<Integer, Long> taken,
-            Map<String, Stored> stored) {
-
-        boolean isIn(Request request, RefundState... anyOf) {
-            return stored.containsKey(request.key)
-                    && List.of(anyOf).contains(stored.get(request.key).state());
-        }
-
-        boolean isOpen(Request request) {
-            return isIn(request, RefundState.READY, RefundState.RUNNING, RefundState.MANUAL_REVIEW);
-        }
-
-        boolean waitsForWorkers(Request request) {
-            return refunds.stream().anyMatch(open -> open.key().equals(request.key) && !open.awaitsApproval());
-        }
-
-        Optional<Instant> nextWork() {
-            return Stream.concat(
-                            refunds.stream().map(Open::dueAt), lookUps.stream().map(LookUp::dueAt))
-                    .filter(Objects::nonNull)
-                    .min(Comparator.naturalOrder());
-        }
-    }
+            Map<String, RefundState> states) {}
 
     final Stage stage;
     final Truth truth;
-    final Story story;
+    final Scenario scenario;
     final Api api;
     final Transactions transactions;
     final ProviderGateway gateway;
@@ -270,13 +237,13 @@ class Product {
     private long eventsAsOf = -1;
     private long lastEvent;
 
-    Product(Stage stage, Story story, Truth truth, Wire wire) {
+    Product(Stage stage, Scenario scenario, Truth truth, Wire wire) {
         this.stage = stage;
         this.truth = truth;
-        this.story = story;
-        api = story.brand().api;
-        adapter = stage.adapter(story);
-        ProviderContract contract = story.contract();
+        this.scenario = scenario;
+        api = scenario.brand().api;
+        adapter = stage.adapter(scenario);
+        ProviderContract contract = scenario.contract();
         DataSource database = stage.emptyDatabase(() -> truth.now);
         transactions = new Transactions(database);
         gateway = overNetwork(adapter.gateway(), contract, wire);
@@ -308,7 +275,7 @@ class Product {
         recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
     }
 
-    // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own time-outs.
+    // A proxy, so that a new kind of call crosses the same network. The rules see the contract's own timeouts.
     // A registration has no wire, because the product keeps what it reads only if it accepts the registration.
     private ProviderGateway overNetwork(ProviderGateway real, ProviderContract contract, Wire wire) {
         return (ProviderGateway) Proxy.newProxyInstance(
@@ -374,7 +341,7 @@ class Product {
                         PROVIDER,
                         null,
                         given.providersId(),
-                        story.hasSellers() ? story.seller(api.paymentIn(given.providersId())) : null),
+                        scenario.hasSellers() ? scenario.seller(api.paymentIn(given.providersId())) : null),
                 given.cents() == null ? null : money(inKronur, given.cents()),
                 given.history());
     }
@@ -522,10 +489,7 @@ class Product {
                     new ArrayList<>(),
                     new ArrayList<>(),
                     new ArrayList<>(),
-                    new HashSet<>(),
-                    new HashSet<>(),
-                    new HashMap<>(),
-                    new HashMap<>());
+                    new HashSet<>(), new HashMap<>());
             stage.observe(PLAN, Row::of).stream()
                     .sorted(Comparator.comparing(Row::id))
                     .forEach(this::addToPlan);
@@ -535,15 +499,12 @@ class Product {
 
     private void addToPlan(Row row) {
         switch (row.kind()) {
-            case "look-up" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
+            case "lookup" -> plan.lookUps().add(new LookUp(row.id(), row.payment(), row.at(), row.flag()));
             case "case" -> plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
-            case "unchecked" ->
-                plan.unchecked()
-                        .addAll(row.payment() == null ? truth.paymentsInUse() : List.of(payment(row.payment())));
             case "payment" -> addPaymentToPlan(row);
             default -> {
                 RefundState state = RefundState.of(row.state());
-                plan.stored().put(row.key(), new Stored(state, row.lastEvent()));
+                plan.states().put(row.key(), state);
                 if (!row.flag()) {
                     requireThatItsWorkflowKnows(row.id(), state);
                 }
@@ -558,13 +519,11 @@ class Product {
 
     private void addPaymentToPlan(Row row) {
         int payment = payment(row.payment());
-        plan.taken().put(payment, row.id());
+        
         if (row.at() != null) {
             plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state())));
         }
-        if (row.state() != null) {
-            plan.unchecked().add(payment);
-        }
+        
         if (row.flag()) {
             plan.disputed().add(payment);
         }

@@ -8,7 +8,6 @@ import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Resend;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;
@@ -68,8 +67,6 @@ final class Provider {
 
     private record Arrival(Instant at, Runnable execution) {}
 
-    /** A dashboard refund of this amount is a gift, and pays no debt that anybody asks for. */
-    private static final long GOODWILL = 500;
 
     private static final Duration EQUAL_REFUNDS_APART = Duration.ofHours(1);
 
@@ -88,9 +85,9 @@ final class Provider {
     volatile String accountHeader;
 
     private final Truth truth;
-    private final Story story;
+    private final Scenario scenario;
     private final ProviderContract contract;
-    private final MoneyJudge judge;
+    private final Checker checker;
     private final Map<String, Kept> keys = new HashMap<>();
     private final List<Arrival> inFlight = new ArrayList<>();
     private final Set<String> nextSend = new HashSet<>();
@@ -100,15 +97,15 @@ final class Provider {
     private String webhookMode = "prompt";
     private int webhooks;
 
-    Provider(Truth truth, Story story, MoneyJudge judge) {
+    Provider(Truth truth, Scenario scenario, Checker checker) {
         this.truth = truth;
-        this.story = story;
-        this.judge = judge;
-        contract = story.contract();
+        this.scenario = scenario;
+        this.checker = checker;
+        contract = scenario.contract();
     }
 
     Api api() {
-        return story.hasSellers() ? StripeApi.CONNECT : story.brand().api;
+        return scenario.hasSellers() ? StripeApi.CONNECT : scenario.brand().api;
     }
 
     // What the provider's API calls
@@ -116,7 +113,7 @@ final class Provider {
     /** Null if no reply comes. {@code reference} is the idempotency key. */
     Reply send(String reference, long cents) {
         Request request = sending;
-        judge.sendBegins(request, cents);
+        checker.sendStarts(request, cents);
         if (request.sends++ == 0) {
             request.sentTime = truth.now;
         }
@@ -188,12 +185,9 @@ final class Provider {
         }
         Refusal refusal = refusal(request.payment(), cents, faults);
         request.refusal = refusal == null ? request.refusal : refusal;
-        boolean isPlainRefusal = refusal == Refusal.DUPLICATE || (refusal == Refusal.DECLINED && !story.isAt(MOLLIE));
-        if (refusal != null && !isPlainRefusal) {
-            truth.doubt(request.payment(), Doubt.ODD_ANSWER);
-        }
+        request.wasDeclined |= refusal == Refusal.DECLINED || refusal == Refusal.NO_FUNDS;
         Reply reply;
-        if (refusal == null || story.isAt(ADYEN)) {
+        if (refusal == null || scenario.isAt(ADYEN)) {
             reply = new Reply(accepted(refund(request, reference, cents, faults, refusal)), null);
         } else {
             truth.say("  The provider refuses " + request.key + ": " + words(refusal) + ".");
@@ -208,22 +202,19 @@ final class Provider {
 
     /** Adyen and Mollie never give the result in their reply. */
     private Shown accepted(Payout refund) {
-        return story.isAt(ADYEN, MOLLIE) ? new Shown(refund, Status.PENDING, 0, 0) : show(refund);
+        return scenario.isAt(ADYEN, MOLLIE) ? new Shown(refund, Status.PENDING, 0, 0) : show(refund);
     }
 
     private Refusal refusal(int payment, long cents, Set<String> faults) {
-        boolean disputed = story.isAt(STRIPE, PAYPAL)
-                ? truth.gone(payment, payout -> payout.way == Way.DISPUTE) > 0
-                : story.isAt(ADYEN) && chargedBack(payment) > 0;
         long left = captured(payment) - refunded(payment);
-        if (disputed) {
+        if (declinesForDispute(payment, left - cents)) {
             return Refusal.DISPUTED;
         }
-        if (!story.isArchetype() && left < cents) {
+        if (!scenario.isArchetype() && left < cents) {
             return left <= 0 ? Refusal.ALREADY_REFUNDED : Refusal.TOO_LARGE;
         }
         Instant recently = truth.now.minus(EQUAL_REFUNDS_APART);
-        if (story.isAt(MOLLIE)
+        if (scenario.isAt(MOLLIE)
                 && truth.gone(
                                 payment,
                                 other -> other.isRefund() && other.cents == cents && other.madeAt.isAfter(recently))
@@ -235,18 +226,23 @@ final class Provider {
                 : faults.contains("declined") ? Refusal.DECLINED : null;
     }
 
+    /** Stripe and Adyen refund what a lost dispute has left of the payment. PayPal refunds nothing after a chargeback. */
+    private boolean declinesForDispute(int payment, long leftAfterRefund) {
+        long lost = chargedBack(payment);
+        return (scenario.isAt(STRIPE, PAYPAL) && truth.hasPayout(payment, Payout::isOpenDispute))
+                || (lost > 0 && (scenario.isAt(PAYPAL) || (scenario.isAt(STRIPE, ADYEN) && lost > leftAfterRefund)));
+    }
+
     private Payout refund(Request request, String reference, long requested, Set<String> faults, Refusal refusal) {
         long cents = requested + (faults.contains("pays_more") ? 2_500 : faults.contains("pays_less") ? -500 : 0);
         Status status = refusal != null || faults.contains("fails")
                 ? Status.FAILED
                 : faults.contains("pending") || faults.contains("overtaken") ? Status.PENDING : Status.PAID;
-        Payout payout = pay(Way.SENT, request.debt, cents, status);
+        Payout payout = pay(Way.SENT, request.item, cents, status);
         payout.request = request;
         payout.reference = reference;
         payout.refusal = refusal;
-        if (cents != requested) {
-            truth.doubt(request.payment(), Doubt.ODD_ANSWER);
-        }
+        
         String verb = switch (status) {
             case PAID -> "pays";
             case PENDING -> "accepts as pending";
@@ -259,7 +255,7 @@ final class Provider {
         return payout;
     }
 
-    /** Whether this look-up gets no reply. */
+    /** Whether this lookup gets no reply. */
     boolean isSilent() {
         callIsLost |= truth.silent || contract.lookup().ways().isEmpty();
         return callIsLost;
@@ -371,21 +367,21 @@ final class Provider {
 
     boolean spoilNextSend(Move move) {
         // Adyen's adapter takes HTTP 429 for a lost reply.
-        boolean possible = !(move.how().equals("rate_limited") && story.isAt(ADYEN));
+        boolean possible = !(move.how().equals("rate_limited") && scenario.isAt(ADYEN));
         return possible && nextSend.add(move.how()) && truth.fault("The next send will go wrong: " + move.how() + ".");
     }
 
     boolean switchLookUps(Move move) {
         boolean before = truth.silent;
-        truth.silent = move.how().equals("silent") && !story.isAt(ADYEN);
-        truth.wasSilent |= truth.silent;
-        return truth.silent != before && truth.fault("From now on look-ups are " + move.how() + ".");
+        truth.silent = move.how().equals("silent") && !scenario.isAt(ADYEN);
+        
+        return truth.silent != before && truth.fault("From now on lookups are " + move.how() + ".");
     }
 
     boolean switchWebhooks(Move move) {
         boolean possible = switch (move.how()) {
-            case "thin" -> story.isArchetype() || (story.isAt(STRIPE, MOLLIE) && !story.hasSellers());
-            case "totals" -> story.isAt(STRIPE);
+            case "thin" -> scenario.isArchetype() || (scenario.isAt(STRIPE, MOLLIE) && !scenario.hasSellers());
+            case "totals" -> scenario.isAt(STRIPE);
             default -> true;
         };
         if (!possible || webhookMode.equals(move.how())) {
@@ -415,28 +411,22 @@ final class Provider {
             return false;
         }
 
-        truth.hasReturn = true;
+        truth.hasFault = true;
         payout.cameBack = payout.status == Status.PAID;
         payout.reversed = payout.cameBack && move.how().equals("reversed");
-        // A stalled worker may hold the success that this contradicts.
-        if (truth.workerIsStalled || (story.isArchetype() && !canLookUp())) {
-            truth.hasTrouble = true;
-            truth.doubt(payout.payment(), Doubt.UNCERTAIN_FAILURE);
-        }
         return change(payout, Status.FAILED, "The bank " + (payout.cameBack ? "returns " : "fails ") + payout.id + ".");
     }
 
     /** Somebody cancels our pending refund in Mollie's dashboard. No webhook says so. */
     boolean vanish(Move move) {
         Payout payout = move.pick(truth.live(own -> own.way == Way.SENT && own.status == Status.PENDING));
-        if (payout == null || !story.isAt(MOLLIE)) {
+        if (payout == null || !scenario.isAt(MOLLIE)) {
             return false;
         }
         payout.hasVanished = true;
         payout.status = Status.FAILED;
         payout.statusIsTold = false;
-        payout.webhookHasArrived = false;
-        truth.doubt(payout.payment(), Doubt.MISSING_RESULT);
+        
         return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets it.");
     }
 
@@ -450,14 +440,14 @@ final class Provider {
                 && payout.revivals == 0
                 && refunded(payout.payment()) + payout.cents <= captured(payout.payment())
                 && (payout.request == null || truth.sentFor(payout.request).isEmpty())));
-        if (failed == null || story.isArchetype() || isPaidAgain(failed)) {
+        if (failed == null || scenario.isArchetype() || isPaidAgain(failed)) {
             return false;
         }
-        truth.hasTrouble = true;
-        truth.doubt(failed.payment(), Doubt.UNCERTAIN_FAILURE);
+        truth.hasFault = true;
+        
         Payout paid = failed;
-        if (story.isAt(ADYEN)) {
-            paid = truth.pay(failed.id + AdyenApi.PAID_AFTER_ALL, failed.way, failed.debt, failed.cents, Status.FAILED);
+        if (scenario.isAt(ADYEN)) {
+            paid = truth.pay(failed.id + AdyenApi.PAID_AFTER_ALL, failed.way, failed.item, failed.cents, Status.FAILED);
             paid.request = failed.request;
             paid.reference = failed.reference;
         }
@@ -469,18 +459,17 @@ final class Provider {
                 .isEmpty();
     }
 
-    boolean refundInDashboard(Move move) {
-        if (!hasRoomFor(move.cents())) {
+    boolean refundInDashboard(int item, long cents) {
+        if (!hasRoomFor(cents)) {
             return false;
         }
-        truth.hasTrouble = true;
-        int debt = move.cents() == GOODWILL ? Truth.GOODWILL_DEBT : move.which();
-        Payout payout = pay(Way.DASHBOARD, truth.debt(debt), move.cents(), Status.PAID);
+        truth.hasFault = true;
+        Payout payout = pay(Way.DASHBOARD, truth.item(item), cents, Status.PAID);
         return change(
                 payout,
                 Status.PAID,
-                "Somebody refunds %s for debt %d in the dashboard, as %s."
-                        .formatted(move.how(), payout.debt, payout.id));
+                "Somebody refunds %s for item %d in the dashboard, as %s."
+                        .formatted(euros(cents), payout.item, payout.id));
     }
 
     private boolean hasRoomFor(long cents) {
@@ -488,7 +477,7 @@ final class Provider {
     }
 
     /** A refund that the shop's old system made {@code age} ago; null if too little is left. */
-    Payout refundByOldSystem(int debt, long cents, Duration age, Status status, boolean withWebhook) {
+    Payout refundByOldSystem(int item, long cents, Duration age, Status status, boolean withWebhook) {
         if (!hasRoomFor(cents)) {
             return null;
         }
@@ -496,12 +485,12 @@ final class Provider {
         String mode = webhookMode;
         truth.now = now.minus(age);
         webhookMode = withWebhook ? mode : "lost";
-        Payout payout = pay(Way.DASHBOARD, debt, cents, status);
+        Payout payout = pay(Way.DASHBOARD, item, cents, status);
         change(
                 payout,
                 status,
-                "The old system refunds %s for debt %d as %s, %s, %s ago."
-                        .formatted(euros(cents), debt, payout.id, status, age));
+                "The old system refunds %s for item %d as %s, %s, %s ago."
+                        .formatted(euros(cents), item, payout.id, status, age));
         truth.now = now;
         webhookMode = mode;
         return payout;
@@ -512,18 +501,18 @@ final class Provider {
         if (wasDisputed(truth.payment)) {
             return false;
         }
-        truth.hasTrouble = true;
-        truth.doubt(truth.payment, Doubt.DISPUTE);
+        truth.hasFault = true;
+        
         Payout dispute = pay(
-                Way.DISPUTE, truth.debt(move.which()), move.cents(), story.isAt(MOLLIE) ? Status.PAID : Status.PENDING);
+                Way.DISPUTE, truth.item(move.which()), move.cents(), scenario.isAt(MOLLIE) ? Status.PAID : Status.PENDING);
         return change(
-                dispute, dispute.status, "The customer disputes %s for debt %d.".formatted(move.how(), dispute.debt));
+                dispute, dispute.status, "The customer disputes %s for item %d.".formatted(move.how(), dispute.item));
     }
 
     boolean endDispute(Move move) {
         boolean won = move.how().equals("won");
         Payout dispute = move.pick(truth.live(
-                payout -> payout.isOpenDispute() || (payout.way == Way.DISPUTE && won && story.isAt(MOLLIE))));
+                payout -> payout.isOpenDispute() || (payout.way == Way.DISPUTE && won && scenario.isAt(MOLLIE))));
         return dispute != null && endDispute(dispute, won);
     }
 
@@ -534,17 +523,17 @@ final class Provider {
     boolean reopenDispute(Move move) {
         Payout won = move.pick(truth.payouts(payout -> payout.way == Way.DISPUTE && payout.status == Status.FAILED));
         return won != null
-                && story.isAt(STRIPE, ADYEN, PAYPAL)
+                && scenario.isAt(STRIPE, ADYEN, PAYPAL)
                 && revive(won, Status.PENDING, "The customer's bank reopens the dispute.");
     }
 
     boolean captureAPart() {
-        return story.isAt(STRIPE)
+        return scenario.isAt(STRIPE)
                 && truth.requests.isEmpty()
                 && captured(truth.payment) == Truth.CAPTURED
                 && truth.payouts.isEmpty()
                 && change(
-                        pay(Way.RELEASE, truth.debt(9), 16_000, Status.PAID),
+                        pay(Way.RELEASE, truth.item(9), 16_000, Status.PAID),
                         Status.PAID,
                         "260 were authorised and 100 captured. The provider shows the released 160 as a refund.");
     }
@@ -560,8 +549,8 @@ final class Provider {
         truth.live(Payout::isOpenDispute).forEach(dispute -> endDispute(dispute, true));
     }
 
-    private Payout pay(Way way, int debt, long cents, Status status) {
-        return truth.pay(api().id(way, truth.payouts.size() + 1), way, debt, cents, status);
+    private Payout pay(Way way, int item, long cents, Status status) {
+        return truth.pay(api().id(way, truth.payouts.size() + 1), way, item, cents, status);
     }
 
     private boolean revive(Payout payout, Status status, String line) {
@@ -577,20 +566,10 @@ final class Provider {
         }
         payout.status = status;
         payout.statusIsTold = false;
-        payout.webhookHasArrived = false;
-        payout.wasEverPaid |= status == Status.PAID;
-        payout.changedAt = truth.lines.size();
+        
         truth.say(line);
         if (payout.way == Way.SENT) {
-            judge.paid(payout.request);
-        }
-        // Adyen may still pay such a refund, and cannot be asked about somebody else's.
-        if (story.isAt(ADYEN)
-                && payout.isRefund()
-                && status == Status.FAILED
-                && payout.refusal == null
-                && !(payout.reversed && payout.way == Way.SENT)) {
-            truth.doubt(payout.payment(), Doubt.UNCERTAIN_FAILURE);
+            checker.paid(payout.request);
         }
         boolean thin = webhookMode.equals("thin") && !isDispute && canLookUp();
         boolean total = webhookMode.equals("totals") && payout.isRefund() && status != Status.FAILED;
@@ -618,7 +597,7 @@ final class Provider {
     private boolean isIrreplaceable(Payout payout) {
         boolean won = payout.status == Status.FAILED;
         return payout.way == Way.DISPUTE
-                && (story.isArchetype() ? won || payout.toldAt > 0 : won && story.isAt(MOLLIE));
+                && (scenario.isArchetype() ? won || payout.toldAt > 0 : won && scenario.isAt(MOLLIE));
     }
 
     private boolean canLookUp() {

@@ -4,7 +4,6 @@ import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.simulator.Product.Acceptance;
 import dev.refundfence.simulator.Product.Registration;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Mistake;
 import dev.refundfence.simulator.Truth.Request;
@@ -20,7 +19,7 @@ final class Registrar {
     private static final long FIRST_PARCEL = 4_000;
 
     private final Truth truth;
-    private final Story story;
+    private final Scenario scenario;
     private final Provider provider;
     private final Product product;
     private final Violations violations;
@@ -31,9 +30,9 @@ final class Registrar {
 
     private boolean correctsInNextRead;
 
-    Registrar(Truth truth, Story story, Provider provider, Product product, Violations violations) {
+    Registrar(Truth truth, Scenario scenario, Provider provider, Product product, Violations violations) {
         this.truth = truth;
-        this.story = story;
+        this.scenario = scenario;
         this.provider = provider;
         this.product = product;
         this.violations = violations;
@@ -43,7 +42,7 @@ final class Registrar {
     void register(int payment) {
         if (registered.add(payment)) {
             product.register(Asker.SHOP, asBelieved(payment));
-            if (story.hasSellers()) {
+            if (scenario.hasSellers()) {
                 // The product keeps nothing of the read that verifies the seller.
                 provider.endCall();
             }
@@ -112,7 +111,7 @@ final class Registrar {
     }
 
     boolean carry(Move move) {
-        if (move.how().equals(carrying) || !(move.how().equals("id") || story.showsCapture())) {
+        if (move.how().equals(carrying) || !(move.how().equals("id") || scenario.showsCapture())) {
             return false;
         }
         carrying = move.how();
@@ -122,7 +121,7 @@ final class Registrar {
     /** At PayPal each capture is a payment of its own. */
     boolean captureFirstParcel() {
         int payment = truth.payment;
-        if (story.isAt(Brand.PAYPAL)
+        if (scenario.isAt(Brand.PAYPAL)
                 || isRegistered(payment)
                 || truth.mistake != null
                 || truth.captured[payment] == FIRST_PARCEL
@@ -152,7 +151,7 @@ final class Registrar {
         truth.stated[payment] = truth.captured[payment];
         String refusal = product.register(Asker.SHOP, asBelieved(payment));
         if (refusal != null) {
-            violations.addLast("P6 a further capture is refused", refusal);
+            violations.inTiers1And2(payment, "a further capture is rejected", refusal);
         }
     }
 
@@ -165,7 +164,7 @@ final class Registrar {
         Optional<Long> before = product.refundable(payment);
         product.register(Asker.SHOP, new Registration(payment, providersId(payment), FIRST_PARCEL, List.of()));
         if (!product.refundable(payment).equals(before)) {
-            violations.addLast("M9 a late registration changes what is refundable", "it was " + before);
+            violations.inTiers1And2(payment, "a late registration changes what is refundable", "it was " + before);
         }
         return true;
     }
@@ -188,6 +187,7 @@ final class Registrar {
             case ID, CURRENCY -> Truth.CAPTURED;
         };
         register(0);
+        truth.events(0).add("wrong registration");
         return truth.fault("The shop registers the payment wrongly: " + move.how() + ".");
     }
 
@@ -213,17 +213,13 @@ final class Registrar {
     /** Returns whether the product has accepted the correction. */
     private boolean correct() {
         Mistake mistake = truth.mistake;
-        boolean hasRefunds = !truth.requests.isEmpty();
-        boolean mayBeRefused = !truth.payouts.isEmpty()
-                || !truth.requests(request -> request.sends > 0).isEmpty()
-                || (mistake == Mistake.CURRENCY
-                        && (hasRefunds || product.refundable(0).isEmpty()));
+        boolean isUnused = truth.requests.isEmpty() && truth.payouts.isEmpty() && product.refundable(0).isPresent();
         String refusal = product.correct(new Registration(0, providersId(0), Truth.CAPTURED, List.of()));
         truth.say("The shop corrects the payment" + (refusal == null ? "." : ", and is refused: " + refusal));
         if (refusal != null) {
-            if (!violations.excuseIf(mayBeRefused, Excuse.CORRECTION_TOO_LATE)) {
-                violations.addLast("P6 a harmless correction is refused", refusal);
-            }
+            if (isUnused) {
+ violations.inTiers1And2(0, "the correction of an unused payment is rejected", refusal);
+ }
             return false;
         }
         truth.mistake = null;
@@ -232,39 +228,35 @@ final class Registrar {
         if (mistake == Mistake.ID) {
             // An approval names the payment.
             truth.requests(request -> request.heard == Heard.ACCEPTED).forEach(open -> open.approved = false);
-        } else if (hasRefunds) {
-            // The refunds may be in the same wrong unit as the payment.
-            truth.doubt(0, Doubt.FALSE_INPUT);
         }
         return true;
     }
 
     /**
-     * Returns whether the story goes on. A send that follows an uncorrected mistake is the shop's fault, and ends it. The correction must
+     * Returns whether the scenario goes on. A send that follows an uncorrected mistake is the shop's fault, and ends it. The correction must
      * then be refused, because the request is on its way.
      */
     boolean sendLeaves(Request request, String providerPaymentId) {
         boolean isWrongPayment = !providerPaymentId.equals(providersId(request.payment()));
         if (truth.mistake == Mistake.ID
                 || (truth.mistake == Mistake.CURRENCY
-                        && !story.contract().capabilities().readsPayment())) {
+                        && !scenario.contract().capabilities().readsPayment())) {
             request.sends++;
             truth.say("  " + request.key + " leaves as it was registered.");
             if (correct()) {
-                violations.addLast("M9 a payment is corrected while its refund is being sent", request.key);
+                violations.inTiers1And2(0, "a payment is corrected while its refund is being sent", request.key);
             }
-            violations.endWithoutVerdict(Excuse.WRONG_REGISTRATION_SENT);
+            violations.endWith(Exemption.UNVERIFIABLE_REGISTRATION);
         } else if (isWrongPayment) {
-            violations.addLast("M9 a send leaves for the wrong payment after its correction", request.key);
+            violations.inTiers1And2(0, "a send leaves for the wrong payment after its correction", request.key);
         }
-        return !violations.endTheStory();
+        return !violations.endScenario();
     }
 
-    /** At the story's end the shop says what is true. */
+    /** At the scenario's end the shop says what is true. */
     void catchUp() {
         if (truth.mistake != null && !correct()) {
-            truth.booksAreMisled = true;
-            violations.excuse(Excuse.WRONG_REGISTRATION_STAYS);
+            
             return;
         }
         for (int payment : truth.paymentsInUse()) {

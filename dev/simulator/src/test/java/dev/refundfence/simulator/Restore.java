@@ -1,20 +1,21 @@
 package dev.refundfence.simulator;
 
+import java.util.stream.IntStream;
+
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Product.Acceptance;
 import dev.refundfence.simulator.Product.Cancellation;
 import dev.refundfence.simulator.Product.Open;
 import dev.refundfence.simulator.Truth.Call;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One database restore, followed by the steps of docs/how-to/restore.md. Other moves can happen between the steps. The ordinary judges
- * check the result, because the {@link Truth} still has every payout and cancel that the database has lost.
+ * One database restore, followed by the steps of docs/how-to/restore.md. Other moves can happen between the steps. The ordinary invariants
+ * apply to the result, because the {@link Truth} still has every payout and cancel that the database has lost.
  */
 final class Restore {
 
@@ -71,14 +72,14 @@ final class Restore {
         return switch (move.kind()) {
             // Replacing a newly cancelled refund is safe only if operators search the provider's dashboard. Ours do
             // not.
-            case CANCEL -> !truth.isRestored || next == Step.DONE;
+            case CANCEL, CANCEL_FIRST -> !truth.isRestored || next == Step.DONE;
             case APPROVE_REQUEST -> next != Step.END_RECOVERY_MODE;
             case RESUME -> !truth.isRestored || next.compareTo(Step.RESUME) > 0;
             // At Adyen, the guide must be finished within seven days of the backup.
             case WAIT ->
                 next == Step.BACK_UP
                         || next == Step.DONE
-                        || !product.story.isAt(Brand.ADYEN)
+                        || !product.scenario.isAt(Brand.ADYEN)
                         || !move.how().endsWith("d");
             default -> true;
         };
@@ -110,12 +111,12 @@ final class Restore {
         });
         // A restore takes longer than a request can hang in the network.
         provider.passTimeUntil(
-                truth.now.plus(product.story.contract().timeLimits().maxInFlight()));
+                truth.now.plus(product.scenario.contract().timeLimits().maxInFlight()));
         product.restore();
         registrar.forgetRegistrations();
         truth.isRestored = true;
         truth.paused = true;
-        truth.doubtAllPayments(Doubt.DATA_LOSS);
+        IntStream.range(0, Truth.PAYMENTS).forEach(payment -> truth.events(payment).add("restore"));
         return truth.say("The backup is restored, and recovery mode starts.");
     }
 
@@ -159,7 +160,7 @@ final class Restore {
         Request request = call.request();
         if (!call.isCancel()) {
             repeatRequest(request);
-        } else if (request.acceptedAt > 0) {
+        } else {
             Cancellation answer = product.cancel(request);
             truth.say("The shop repeats its cancel of %s: %s.".formatted(request.key, answer));
         }
@@ -179,17 +180,17 @@ final class Restore {
         } else if (answer == Acceptance.TOO_LARGE || answer == Acceptance.BALANCE_CHANGED) {
             request.isLost = false;
             request.wasTooLarge = true;
-            request.didNotFit = true;
+            
             request.heard = request.heard == Heard.CANCELLED ? Heard.CANCELLED : Heard.REFUSED;
             if (!truth.sentFor(request).isEmpty()) {
-                violations.addLast("M16 a refund that was paid before a restore is refused for good", request.key);
+                violations.inTiers1And2(request.payment(), "a refund that was paid before a restore is refused for good", request.key);
             }
         }
     }
 
     /** Adyen cannot replay webhooks, so operators upload its report. */
     private void replayWebhooks() {
-        if (product.story.isAt(Brand.ADYEN)) {
+        if (product.scenario.isAt(Brand.ADYEN)) {
             uploads.uploadTrueFile();
         } else {
             truth.say("The provider replays its webhooks since the backup.");
@@ -228,7 +229,7 @@ final class Restore {
     }
 
     void atEnd() {
-        lostAndWanted().forEach(request -> violations.add("M16 a lost request never gets a final answer", request.key));
+        lostAndWanted().forEach(request -> violations.inTiers1And2(request.payment(), "a lost request never gets a final answer", request.key));
     }
 
     private List<Request> lostAndWanted() {

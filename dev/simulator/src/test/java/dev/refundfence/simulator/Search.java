@@ -1,6 +1,5 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.simulator.Truth.Doubt;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ final class Search {
     private Search() {}
 
     /**
-     * Prints how often each excuse and symptom occurred, and returns a shortest story of each. With the property {@code simulator.log}, writes one
+     * Prints how often each tier, exemption and violation occurred, and returns a shortest scenario of each violation. With the property {@code simulator.log}, writes one
      * line for each seed to that file.
      */
     static List<String> run(long from, int count) throws IOException {
@@ -34,14 +33,13 @@ final class Search {
                         printSpeed(seed - from, started);
                     }
                     Result result = simulator.play(seed);
-                    if (!result.violations().isEmpty()) {
-                        System.out.println(seed + " " + result.symptoms() + " " + result.story());
+                    if (result.hasViolation()) {
+ System.out.println(seed + " " + result.violation() + ": " + result.scenario());
                     }
                     return new Played(seed, result);
                 });
         printSpeed(count, started);
-        printCounts(played);
-        printExcuses(played.stream().map(Played::result).toList());
+        printCounts(played.stream().map(Played::result).toList());
         String log = System.getProperty("simulator.log");
         if (log != null) {
             Files.write(
@@ -50,75 +48,38 @@ final class Search {
                             .map(each -> each.seed() + " " + each.result().summary())
                             .toList());
         }
-        Map<String, List<Played>> bySymptom = new TreeMap<>();
-        for (Played each : played) {
-            each.result()
-                    .symptoms()
-                    .forEach(symptom -> bySymptom
-                            .computeIfAbsent(symptom, any -> new ArrayList<>())
-                            .add(each));
-        }
-        bySymptom.forEach((symptom, stories) -> System.out.printf("%6d %s%n", stories.size(), symptom));
-        return bySymptom.isEmpty()
-                ? List.of()
-                : Simulator.forEach(
-                        List.copyOf(bySymptom.keySet()),
-                        (simulator, symptom) -> shortest(simulator, symptom, bySymptom.get(symptom)));
+        Map<String, List<Played>> byViolation = played.stream()
+                .filter(each -> each.result().hasViolation())
+                .collect(Collectors.groupingBy(each -> each.result().violation(), TreeMap::new, Collectors.toList()));
+        byViolation.forEach((violation, scenarios) -> System.out.printf("%6d %s%n", scenarios.size(), violation));
+        return byViolation.isEmpty() ? List.of() : Simulator.forEach(List.copyOf(byViolation.values()), Search::shortest);
     }
 
-    private static void printCounts(List<Played> played) {
-        System.out.printf("%-24s %7s %7s %9s %8s%n", "provider", "stories", "moves", "decisions", "violated");
-        played.stream()
-                .map(Played::result)
-                .collect(Collectors.groupingBy(result -> result.story().provider(), TreeMap::new, Collectors.toList()))
-                .forEach((provider, results) -> System.out.printf(
-                        "%-24s %7d %7d %9d %8d%n",
-                        provider,
-                        results.size(),
-                        results.stream()
-                                .mapToInt(result -> result.story().moves().size())
-                                .sum(),
-                        results.stream()
-                                .mapToInt(result -> result.decisions().size())
-                                .sum(),
-                        results.stream()
-                                .filter(result -> !result.violations().isEmpty())
-                                .count()));
+    private static void printCounts(List<Result> results) {
+        for (Tier tier : Tier.values()) {
+            System.out.printf("%6d in tier %d%n", count(results, result -> result.tier() == tier), tier.ordinal() + 1);
+        }
+        for (Exemption exemption : Exemption.values()) {
+            long scenarios = count(results, result -> result.exemptions().contains(exemption));
+            System.out.printf("%6d %s: %s%n", scenarios, exemption, exemption.description);
+        }
     }
 
-    private static void printExcuses(List<Result> results) {
-        String row = "%-24s %7s  %s%n";
-        System.out.printf(row, "excuse", "stories", "why");
-        for (Excuse excuse : Excuse.values()) {
-            System.out.printf(
-                    row,
-                    excuse.name().toLowerCase(Locale.ROOT),
-                    count(results, result -> result.excuses().contains(excuse)),
-                    (excuse.leavesNoVerdict() ? "NO VERDICT: " : "") + excuse.why);
-        }
-        System.out.printf(row, "doubt", "stories", "why a person was asked");
-        for (Doubt doubt : Doubt.values()) {
-            System.out.printf(
-                    row, doubt.word(), count(results, result -> result.doubts().contains(doubt)), doubt.why);
-        }
-        System.out.printf(
-                "%d of %d stories have no verdict%n", count(results, result -> !result.hasVerdict()), results.size());
-    }
 
     private static long count(List<Result> results, Predicate<Result> which) {
         return results.stream().filter(which).count();
     }
 
-    private static String shortest(Simulator simulator, String symptom, List<Played> stories) {
-        Played first = stories.stream()
-                .min(Comparator.comparing(each -> each.result().story().moves().size()))
+    private static String shortest(Simulator simulator, List<Played> scenarios) {
+        Played first = scenarios.stream()
+                .min(Comparator.comparing(each -> each.result().scenario().moves().size()))
                 .orElseThrow();
         boolean shrinks = !"false".equals(System.getProperty("simulator.shrink"));
         return "%s, from seed %d:%n  %s%n"
-                .formatted(symptom, first.seed(), shrinks ? simulator.shrink(first.result(), symptom) : first.result());
+                .formatted(first.result().violation(), first.seed(), shrinks ? simulator.shrink(first.result()) : first.result());
     }
 
-    private static void printSpeed(long stories, long startedNanos) {
-        System.out.printf("%d stories, %.1f a second%n", stories, stories * 1e9 / (System.nanoTime() - startedNanos));
+    private static void printSpeed(long scenarios, long startedNanos) {
+        System.out.printf("%d scenarios, %.1f a second%n", scenarios, scenarios * 1e9 / (System.nanoTime() - startedNanos));
     }
 }

@@ -2,18 +2,17 @@ package dev.refundfence.simulator;
 
 import java.util.Set;
 
-/** The sellers of a platform, one for each payment. A seller revokes the shop's access, or runs out of money, and later mends that. */
-record Sellers(Truth truth, Story story, Registrar registrar, Product product) {
+/** The sellers of a platform, one for each payment. A seller revokes the shop's access, or runs out of money, and later fixes that. */
+record Sellers(Truth truth, Scenario scenario, Registrar registrar, Product product) {
 
     /** The payment is registered first, because a disconnected seller's payment is simply refused. */
     boolean disconnect() {
-        if (!story.hasSellers() || truth.disconnectedSellers.contains(truth.payment)) {
+        if (!scenario.hasSellers() || truth.disconnectedSellers.contains(truth.payment)) {
             return false;
         }
         registrar.register(truth.payment);
         truth.disconnectedSellers.add(truth.payment);
-        truth.everDisconnectedSellers.add(truth.payment);
-        truth.doubt(truth.payment, Truth.Doubt.SILENT_PROVIDER);
+        truth.events(truth.payment).add("seller disconnected");
         return truth.fault("The seller of payment " + truth.payment + " disconnects.");
     }
 
@@ -24,7 +23,7 @@ record Sellers(Truth truth, Story story, Registrar registrar, Product product) {
     }
 
     boolean emptyBalance() {
-        return story.hasSellers()
+        return scenario.hasSellers()
                 && truth.sellersWithoutFunds.add(truth.payment)
                 && truth.fault("The seller of payment " + truth.payment + " has no money.");
     }

@@ -1,30 +1,30 @@
 package dev.refundfence.simulator;
 
+import java.util.stream.IntStream;
+
 import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.simulator.Product.Acceptance;
 import dev.refundfence.simulator.Product.Cancellation;
 import dev.refundfence.simulator.Truth.Asker;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.util.List;
 
-/** The callers. The shop has one live request for each debt, and knows only what the product tells it. */
+/** The callers. The shop has one live request for each item, and knows only what the product tells it. */
 final class Shop {
 
     private final Truth truth;
     private final Product product;
-    private final MoneyJudge judge;
+    private final Checker checker;
     private final Registrar registrar;
-    private final ProgressJudge progress;
+    
 
-    Shop(Truth truth, Product product, Registrar registrar, MoneyJudge judge, ProgressJudge progress) {
-        this.progress = progress;
+    Shop(Truth truth, Product product, Registrar registrar, Checker checker) {
         this.registrar = registrar;
         this.truth = truth;
         this.product = product;
-        this.judge = judge;
+        this.checker = checker;
     }
 
     boolean turnToOtherPayment() {
@@ -40,7 +40,8 @@ final class Shop {
             return false;
         }
         truth.currencyMisstated = true;
-        truth.doubtAllPayments(Doubt.FALSE_INPUT);
+        IntStream.range(0, Truth.PAYMENTS).forEach(payment -> truth.events(payment).add("wrong registration"));
+        truth.hasUnverifiableRegistration = true;
         return truth.fault("The shop takes the payment's euros for krónur.");
     }
 
@@ -61,6 +62,7 @@ final class Shop {
     private void setMark(int payment, boolean disputed) {
         registrar.register(payment);
         truth.wasHeldUp = true;
+        truth.interventions.add(payment);
         if (disputed) {
             truth.marked.add(payment);
         } else {
@@ -70,25 +72,40 @@ final class Shop {
     }
 
     boolean ask(Move move) {
-        return askFor(truth.debt(move.which() % Truth.SHOP_DEBTS), move.cents());
+        return askFor(truth.item(move.which() % Truth.SHOP_ITEMS), move.cents());
     }
 
-    boolean askFor(int debt, long cents) {
-        return !isAskedFor(debt) && submit(newRequest(debt, cents));
+    /** The shop cancels a slow request, and the cancel arrives first. */
+    boolean cancelBeforeRequest(Move move) {
+        int item = truth.item(move.which() % Truth.SHOP_ITEMS);
+        if (isAskedFor(item)) {
+            return false;
+        }
+        Request request = newRequest(item, move.cents());
+        truth.say("  Its cancel overtakes it.");
+        // Whatever the response, the shop no longer wants the refund.
+        product.cancel(request);
+        request.isWithdrawn = true;
+        truth.calls.add(new Truth.Call(request, true));
+        return submit(request);
+    }
+
+    boolean askFor(int item, long cents) {
+        return !isAskedFor(item) && submit(newRequest(item, cents));
     }
 
     /** The shop reads the payment's balance, and names that in its request. */
     boolean askAsSeen(Move move) {
-        int debt = truth.debt(move.which() % Truth.SHOP_DEBTS);
-        return !isAskedFor(debt) && submitAsSeen(newRequest(debt, move.cents()));
+        int item = truth.item(move.which() % Truth.SHOP_ITEMS);
+        return !isAskedFor(item) && !looksRefunded(item) && submitAsSeen(newRequest(item, move.cents()));
     }
 
     boolean askForAll(Move move) {
-        int debt = truth.debt(Truth.REST_DEBT);
-        if (isAskedFor(debt)) {
+        int item = truth.item(Truth.REST_ITEM);
+        if (isAskedFor(item)) {
             return false;
         }
-        Request request = truth.request(Asker.SHOP, debt, Truth.CAPTURED);
+        Request request = truth.request(Asker.SHOP, item, Truth.CAPTURED);
         request.isForAll = true;
         truth.say("The shop asks for all that is left as " + request.key + ".");
         return move.how().equals("seen") ? submitAsSeen(request) : submit(request);
@@ -111,7 +128,7 @@ final class Shop {
         if (first == null) {
             return false;
         }
-        Request second = truth.request(Asker.SHOP, first.debt, first.cents);
+        Request second = truth.request(Asker.SHOP, first.item, first.cents);
         second.isForAll = first.isForAll;
         second.seenCents = first.seenCents;
         second.firstClick = first;
@@ -119,18 +136,23 @@ final class Shop {
         return submit(second);
     }
 
-    private boolean isAskedFor(int debt) {
-        if (!truth.requests(request -> request.debt == debt).isEmpty()) {
-            listen();
-        }
+    private boolean isAskedFor(int item) {
+        listen();
         return !truth.requests(
-                        request -> request.debt == debt && !request.heard.isUnpaid() && request.asker == Asker.SHOP)
+                        request -> request.item == item && !request.heard.isUnpaid() && request.asker == Asker.SHOP)
                 .isEmpty();
     }
 
-    private Request newRequest(int debt, long cents) {
-        Request request = truth.request(Asker.SHOP, debt, cents);
-        truth.say("The shop asks for %s for debt %d as %s.".formatted(euros(cents), debt, request.key));
+    /** Whether a person who reads the payment's page finds that the item is refunded, or that a refund for it is under way. */
+    private boolean looksRefunded(int item) {
+        listen();
+        return !truth.payouts(payout -> payout.item == item && payout.toldAt > 0 && payout.mayCount()).isEmpty()
+                || !truth.requests(request -> request.item == item && !request.heard.isUnpaid()).isEmpty();
+    }
+
+    private Request newRequest(int item, long cents) {
+        Request request = truth.request(Asker.SHOP, item, cents);
+        truth.say("The shop asks for %s for item %d as %s.".formatted(euros(cents), item, request.key));
         return request;
     }
 
@@ -141,20 +163,14 @@ final class Shop {
         return submit(request);
     }
 
-    /** An operator's request, or a stranger's, is for a debt of its own. */
-    boolean askAs(Asker asker, Move move) {
-        if (!truth.requests(request -> request.asker == asker).isEmpty()
-                || (asker == Asker.STRANGER && !strangerRegisters())) {
+    /** Another caller claims the payment, and requests a refund for an item of its own. */
+    boolean askAsStranger(Move move) {
+        if (!truth.requests(request -> request.asker == Asker.STRANGER).isEmpty() || !strangerRegisters()) {
             return false;
         }
-        Request request = truth.request(asker, truth.debt(Truth.SHOP_DEBTS + asker.ordinal()), move.cents());
-        String asks = " asks for " + move.how() + " as " + request.key + ".";
-        if (asker == Asker.STRANGER) {
-            truth.doubt(truth.payment, Doubt.FALSE_INPUT);
-            truth.fault("Another caller registers the payment by its charge id, and" + asks);
-        } else {
-            truth.say("An operator" + asks);
-        }
+        Request request = truth.request(Asker.STRANGER, truth.item(Truth.STRANGER_ITEM), move.cents());
+        truth.falseStatements.add(truth.payment);
+        truth.fault("Another caller registers the payment by its charge id, and requests %s as %s.".formatted(move.how(), request.key));
         return submit(request);
     }
 
@@ -168,78 +184,62 @@ final class Shop {
                         == null;
     }
 
-    /** An operator asks for a new refund in place of one that has failed. The shop does not know, and may ask again too. */
-    Request replace(Request failed) {
-        Request request = truth.request(Asker.OPERATOR, failed.debt, failed.cents);
-        truth.doubt(failed.payment(), Doubt.OPERATORS_ACT);
-        truth.fault("An operator asks for " + request.key + " in place of " + failed.key + ".");
-        submit(request);
+    /** An operator reads the payment's page, and requests a refund. The shop does not know. Null if the page shows the item as refunded. */
+    Request askAtDesk(int item, long cents) {
+        return looksRefunded(item) ? null : submitAtDesk(item, cents);
+    }
+
+    /** The desk's form sends the balance that its page showed. */
+    Request submitAtDesk(int item, long cents) {
+        Request request = truth.request(Asker.OPERATOR, item, cents);
+        truth.say("An operator requests %s for item %d as %s.".formatted(euros(cents), item, request.key));
+        submitAsSeen(request);
         return request;
     }
 
-    /** Repeats each debt's last request under the same key, if it was refused and the debt is still open. */
-    void repeatRefused() {
-        for (Request refused : truth.requests(
-                request -> request.asker == Asker.SHOP && request.heard == Heard.REFUSED && !request.isLine)) {
-            List<Request> ofDebt = truth.requests(request -> request.debt == refused.debt);
-            if (ofDebt.getLast() == refused && ofDebt.stream().allMatch(request -> request.heard.isUnpaid())) {
-                truth.say("The shop repeats " + refused.key + ".");
-                submit(refused);
-                judge.repeated(refused);
+    /** Repeats each item's last request under the same key, if it was rejected and the item is still owed. Returns whether there were any. */
+    boolean repeatRejected() {
+        listen();
+        List<Request> rejected = truth.requests(request -> request.asker == Asker.SHOP
+                && request.heard == Heard.REFUSED
+                && !request.isLine
+                && !request.isWithdrawn
+                && request.seenCents == null);
+        for (Request request : rejected) {
+            List<Request> ofItem = truth.requests(other -> other.item == request.item);
+            if (ofItem.getLast() == request && ofItem.stream().allMatch(other -> other.heard.isUnpaid())) {
+                truth.say("The shop repeats " + request.key + ".");
+                submit(request);
             }
         }
+        return !rejected.isEmpty();
     }
 
     boolean submit(Request request) {
-        int payment = request.payment();
-        truth.hasTrouble |= !truth.payoutsOf(payment, old -> old.oldKey != null && !old.isHistory)
-                .isEmpty();
-        if (!truth.requests(other -> other.acceptedAt > 0).isEmpty()) {
-            listen();
-        }
-        long unapproved = unapproved(payment);
-        Long balance =
-                request.seenCents == null ? null : product.refundable(payment).orElseThrow();
+        listen();
+        long unapproved = unapproved(request.payment());
         Acceptance answer = registrar.ask(request);
-        if (request.isForAll && answer == Acceptance.ACCEPTED) {
+        if (answer != Acceptance.ACCEPTED) {
+            request.heard = Heard.REFUSED;
+            truth.say("  It is rejected: " + answer + ".");
+            boolean isForItsAmount = answer == Acceptance.TOO_LARGE || answer == Acceptance.REFUSED;
+            if (isForItsAmount && !request.isForAll && !request.wasTooLarge) {
+                checker.rejected(request);
+            }
+            request.wasTooLarge |= answer == Acceptance.TOO_LARGE;
+            return true;
+        }
+        request.heard = Heard.ACCEPTED;
+        request.acceptedAt = truth.lines.size();
+        truth.calls.add(new Truth.Call(request, false));
+        if (request.isForAll) {
             request.cents = product.centsOf(request);
             truth.say("  That is " + euros(request.cents) + ".");
+            checker.acceptedAll(request, request.cents);
         }
         request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
-
-        if (answer == Acceptance.ACCEPTED) {
-            request.heard = Heard.ACCEPTED;
-            truth.calls.add(new Truth.Call(request, false));
-            request.acceptedAt = truth.lines.size();
-            judge.accepted(request, product.plan());
-            return true;
-        }
-        if (answer == Acceptance.BALANCE_CHANGED) {
-            truth.say("  It is refused, because the balance has changed.");
-            judge.refusedForItsBalance(request, balance);
-            request.heard = Heard.REFUSED;
-            request.didNotFit = true;
-            return true;
-        }
-        request.heard = Heard.REFUSED;
-        request.wasRefused = true;
-        request.isOverDailyLimit = answer == Acceptance.OVER_DAILY_LIMIT;
-        request.didNotFit |= truth.asked(payment, other -> !other.heard.isUnpaid() && !other.awaitsApproval())
-                        + request.cents
-                        + truth.gone(payment, old -> old.oldKey != null && old.request == null)
-                > judge.knownCapture(payment);
-        truth.say("  It is refused" + (answer == Acceptance.OVER_DAILY_LIMIT ? " for the daily limit." : "."));
-        if (answer != Acceptance.OVER_DAILY_LIMIT && !request.wasTooLarge) {
-            judge.refused(request, product.plan());
-        }
-        if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
-            judge.requireUnpaid(request);
-            request.wasTooLarge = true;
-            judge.tooLarge(request);
-        }
-        if (answer == Acceptance.OVER_DAILY_LIMIT) {
-            judge.overDailyLimit(request);
-        }
+        listen();
+        checker.accepted(request);
         return true;
     }
 
@@ -257,6 +257,7 @@ final class Shop {
     }
 
     boolean cancel(Move move) {
+        listen();
         Request request = move.pick(truth.requests(Shop::isCancellable));
         return request != null && cancel(request);
     }
@@ -264,23 +265,28 @@ final class Shop {
     private static boolean isCancellable(Request request) {
         return request.asker == Asker.SHOP
                 && request.heard == Heard.ACCEPTED
-                && !request.cancelIsRemembered
+                && !request.isWithdrawn
                 && !request.isLost;
     }
 
     private boolean cancel(Request request) {
-        Cancellation answer = product.cancel(request);
-        if (answer == Cancellation.CANCELLED) {
-            request.heard = Heard.CANCELLED;
-            truth.calls.add(new Truth.Call(request, true));
-            return truth.say("The shop cancels " + request.key + ".");
+        if (product.cancel(request) != Cancellation.CANCELLED) {
+            checker.cancelRejected(request);
+            return truth.say("The shop is too late to cancel " + request.key + ".");
         }
-
-        // The move counts if it has broken an invariant, so that the story's text has it.
-        return progress.isWronglyRefusedCancel(request, product.plan());
+        truth.calls.add(new Truth.Call(request, true));
+        truth.say("The shop cancels " + request.key + ".");
+        return cancelled(request);
     }
 
-    /** Receives the events that are waiting. It is done only when somebody needs to know, because it is slow. */
+    boolean cancelled(Request request) {
+        request.heard = Heard.CANCELLED;
+        request.isWithdrawn = true;
+        checker.cancelled(request);
+        return true;
+    }
+
+    /** Receives the events that are waiting. */
     void listen() {
         for (Product.Event event : product.events()) {
             Request request = truth.request(event.key());
@@ -291,9 +297,7 @@ final class Shop {
 
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
-                if (event.heard() == Heard.FAILED) {
-                    judge.reportedAsFailed(request);
-                }
+                
             }
         }
     }

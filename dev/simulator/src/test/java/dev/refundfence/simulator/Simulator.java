@@ -12,15 +12,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Makes stories from seeds, plays them, and shrinks those that break an invariant. For one thread. */
+/** Makes scenarios from seeds, plays them, and shrinks those that break an invariant. For one thread. */
 final class Simulator implements AutoCloseable {
 
-    /** The stories of this seed and all higher ones have batches. */
+    /** The scenarios of this seed and all higher ones have batches. */
     static final long FIRST_BATCH_SEED = 1_000_000_000_000_000L;
-    /** The stories of this seed and all higher ones have sellers too. */
+    /** The scenarios of this seed and all higher ones have sellers too. */
     static final long FIRST_SELLER_SEED = 2 * FIRST_BATCH_SEED;
 
-    /** The stories of this seed and all higher ones have a database restore, and neither batches nor sellers. */
+    /** The scenarios of this seed and all higher ones have a database restore, and neither batches nor sellers. */
     static final long FIRST_RESTORE_SEED = 3 * FIRST_BATCH_SEED;
 
     private static final String ARCHETYPE = "archetype";
@@ -51,28 +51,42 @@ final class Simulator implements AutoCloseable {
         return results;
     }
 
-    Result play(Story story) {
-        Iterator<Move> moves = story.moves().iterator();
-        return new Play(stage, wiring, story, played -> moves.hasNext() ? moves.next() : null).play();
+    Result play(Scenario scenario) {
+        Iterator<Move> moves = scenario.moves().iterator();
+        return new Play(stage, wiring, scenario, played -> moves.hasNext() ? moves.next() : null).play();
     }
 
     /**
-     * The seed alone decides which moves are tried, so two products play the same story until they behave differently. The shop of a
+     * The seed alone decides which moves are tried, so two products play the same scenario until they behave differently. The shop of a
      * negative seed has a past.
      */
     Result play(long seed) {
         Random random = random(seed);
         Theme.Family family = family(seed);
-        Story story = new Story(provider(family, random), List.of());
-        Theme theme = Theme.any(story.provider(), family, random);
-        // Most doubts are about equal amounts.
+        Scenario scenario = new Scenario(provider(family, random), List.of());
+        Theme theme = Theme.any(scenario.provider(), family, random);
+        // Most duplicates have equal amounts.
         String amount = random.nextInt(3) == 0 ? "30" : null;
         List<Move> opening = theme.opening(random, amount);
         int length = opening.isEmpty() ? 4 + random.nextInt(7) : opening.size() + random.nextInt(5);
-        Iterator<Move> moves = Stream.concat(opening.stream(), theme.tries(random, amount).stream())
-                .iterator();
-        return new Play(stage, wiring, story, played -> played < length && moves.hasNext() ? moves.next() : null)
+        List<Move> tries = theme.tries(random, amount);
+        // Without this, most scenarios would end in tier 3, where little is checked.
+        if (random.nextInt(4) > 0) {
+            tries = withAtMost(opening.stream().anyMatch(Move::isExceptional) ? 0 : random.nextInt(2), tries);
+        }
+        Iterator<Move> moves = Stream.concat(opening.stream(), tries.stream()).iterator();
+        return new Play(stage, wiring, scenario, played -> played < length && moves.hasNext() ? moves.next() : null)
                 .play();
+    }
+
+    private static List<Move> withAtMost(int exceptionalMoves, List<Move> moves) {
+        List<Move> kept = new ArrayList<>();
+        for (Move move : moves) {
+            if (!move.isExceptional() || kept.stream().filter(Move::isExceptional).count() < exceptionalMoves) {
+                kept.add(move);
+            }
+        }
+        return kept;
     }
 
     private static Theme.Family family(long seed) {
@@ -90,7 +104,7 @@ final class Simulator implements AutoCloseable {
 
     private static String provider(Theme.Family family, Random random) {
         if (family == Theme.Family.WITH_SELLERS) {
-            return Story.WITH_SELLERS;
+            return Scenario.WITH_SELLERS;
         }
         String archetype = Archetype.values()[random.nextInt(Archetype.values().length)].name();
         String drawn = family == Theme.Family.WITH_RESTORE
@@ -106,34 +120,34 @@ final class Simulator implements AutoCloseable {
         return new Random(seed * 0x9E3779B97F4A7C15L);
     }
 
-    /** A story with that symptom from which no move can be taken, and in which none can be made plainer. */
-    Result shrink(Result failure, String symptom) {
-        for (Story smaller : smaller(failure.story())) {
+    /** A scenario with the same violation from which no move can be taken, and in which none can be made plainer. */
+    Result shrink(Result failure) {
+        for (Scenario smaller : smaller(failure.scenario())) {
             Result result = play(smaller);
-            if (result.symptoms().contains(symptom)) {
-                return shrink(result, symptom);
+            if (failure.violation().equals(result.violation())) {
+                return shrink(result);
             }
         }
         return failure;
     }
 
-    private static List<Story> smaller(Story story) {
-        List<Move> moves = story.moves();
-        List<Story> smaller = new ArrayList<>();
+    private static List<Scenario> smaller(Scenario scenario) {
+        List<Move> moves = scenario.moves();
+        List<Scenario> smaller = new ArrayList<>();
         for (int i = moves.size() - 1; i >= 0; i--) {
             List<Move> rest = new ArrayList<>(moves);
             rest.remove(i);
-            smaller.add(story.with(rest));
+            smaller.add(scenario.with(rest));
         }
-        smaller.add(story.with(
+        smaller.add(scenario.with(
                 moves.stream().map(move -> new Move(move.kind(), move.how(), 0)).toList()));
         for (int i = 0; i < moves.size(); i++) {
             Move move = moves.get(i);
             List<Move> plainer = new ArrayList<>(moves);
             plainer.set(i, new Move(move.kind(), move.kind().options().getFirst(), move.which()));
-            smaller.add(story.with(plainer));
+            smaller.add(scenario.with(plainer));
         }
-        return smaller.stream().filter(other -> !other.equals(story)).distinct().toList();
+        return smaller.stream().filter(other -> !other.equals(scenario)).distinct().toList();
     }
 
     @Override

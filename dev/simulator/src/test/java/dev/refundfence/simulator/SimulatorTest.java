@@ -20,28 +20,28 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class SimulatorTest {
 
-    private static final Story STALLED_FOR_DAYS = Story.parse("stripe,stall:after_claim,ask:30,wait:2d");
+    private static final Scenario STALLED_FOR_DAYS = Scenario.parse("stripe,stall:after_claim,ask:30,wait:2d");
 
     @Test
-    void stories_that_once_broke_an_invariant_are_in_order() throws IOException {
-        try (InputStream file = SimulatorTest.class.getResourceAsStream("stories.txt")) {
-            List<Story> stories = new String(file.readAllBytes(), StandardCharsets.UTF_8)
+    void stored_scenarios() throws IOException {
+        try (InputStream file = SimulatorTest.class.getResourceAsStream("scenarios.txt")) {
+            List<Scenario> scenarios = new String(file.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(Story::parse)
+                    .map(Scenario::parse)
                     .toList();
-            assertThat(Simulator.forEach(stories, Simulator::play))
+            assertThat(Simulator.forEach(scenarios, Simulator::play))
                     .hasSizeGreaterThan(20)
-                    .filteredOn(result -> !result.violations().isEmpty())
+                    .filteredOn(Result::hasViolation)
                     .isEmpty();
         }
     }
 
-    /** The judges allow a person while a report cannot be checked, so they would not notice. */
+
     @Test
-    void a_dispute_that_was_won_before_the_registration_needs_nobody() {
+    void dispute_won_before_registration_needs_nobody() {
         try (Simulator simulator = new Simulator(Product::new)) {
-            Result result = simulator.play(Story.parse("adyen,dispute:30,wait:30d,end_dispute:won,ask:30"));
+            Result result = simulator.play(Scenario.parse("adyen,dispute:30,wait:30d,end_dispute:won,ask:30"));
 
             assertThat(result.decisions()).isEmpty();
             assertThat(result.outcome()).startsWith("r1 sends=1 [SUCCEEDED]");
@@ -49,24 +49,24 @@ class SimulatorTest {
     }
 
     @Test
-    void a_refund_that_vanishes_reaches_operators_before_it_is_pending_too_long() {
+    void vanished_refund_reaches_operators() {
         try (Simulator simulator = new Simulator(Product::new)) {
-            Result result = simulator.play(Story.parse("mollie,next_send:pending,ask:30,vanish"));
+            Result result = simulator.play(Scenario.parse("mollie,next_send:pending,ask:30,vanish"));
 
-            assertThat(result.violations()).isEmpty();
-            assertThat(result.decisions()).extracting(Result.Decided::reason).containsExactly("no_resend_guarantee");
+            assertThat(result.violation()).isNull();
+ assertThat(result.decisions()).containsExactly("outcome_unknown");
         }
     }
 
     @Test
-    void random_stories_break_no_invariant() throws IOException {
+    void single_refunds() throws IOException {
         assertThat(Search.run(0, 100)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_many_more() throws IOException {
+    void new_single_refunds() throws IOException {
         assertThat(Search.run(
                         Long.getLong("simulator.from", System.currentTimeMillis()),
                         Integer.getInteger("simulator.count", 1_000)))
@@ -74,14 +74,14 @@ class SimulatorTest {
     }
 
     @Test
-    void random_shops_with_a_past_break_no_invariant() throws IOException {
+    void shops_with_a_history() throws IOException {
         assertThat(Search.run(-100, 50)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_further_shops_with_a_past() throws IOException {
+    void new_shops_with_a_history() throws IOException {
         int count = Integer.getInteger("simulator.count", 400);
 
         assertThat(Search.run(-Long.getLong("simulator.from", System.currentTimeMillis()) - count, count))
@@ -89,14 +89,14 @@ class SimulatorTest {
     }
 
     @Test
-    void random_batches_break_no_invariant() throws IOException {
+    void batches() throws IOException {
         assertThat(Search.run(Simulator.FIRST_BATCH_SEED, 30)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_other_batches() throws IOException {
+    void new_batches() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
 
         assertThat(Search.run(Simulator.FIRST_BATCH_SEED + from, Integer.getInteger("simulator.count", 400)))
@@ -104,42 +104,42 @@ class SimulatorTest {
     }
 
     @Test
-    void random_sellers_break_no_invariant() throws IOException {
+    void sellers() throws IOException {
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED, 15)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_other_sellers() throws IOException {
+    void new_sellers() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_SELLER_SEED + from, Integer.getInteger("simulator.count", 400)))
                 .isEmpty();
     }
 
     @Test
-    void random_restores_break_no_invariant() throws IOException {
+    void restores() throws IOException {
         assertThat(Search.run(Simulator.FIRST_RESTORE_SEED, 20)).isEmpty();
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_do_other_restores() throws IOException {
+    void new_restores() throws IOException {
         long from = Long.getLong("simulator.from", System.currentTimeMillis()) % Simulator.FIRST_BATCH_SEED;
         assertThat(Search.run(Simulator.FIRST_RESTORE_SEED + from, Integer.getInteger("simulator.count", 200)))
                 .isEmpty();
     }
 
     @Test
-    void a_short_ordinary_year_breaks_no_invariant() {
+    void short_year() {
         playYears(100);
     }
 
     @Test
     @Tag("long")
     @Tag("model")
-    void nor_does_a_whole_year() {
+    void whole_year() {
         playYears(Integer.getInteger("simulator.refunds", 2_000));
     }
 
@@ -147,56 +147,55 @@ class SimulatorTest {
         List<OrdinaryYear> years = new ArrayList<>();
         for (Brand brand : Brand.values()) {
             if (System.getProperty("simulator.provider", brand.word()).equals(brand.word())) {
-                years.add(OrdinaryYear.play(brand.word(), refunds, 1));
+                years.add(OrdinaryYear.play(brand.word(), refunds, Integer.getInteger("simulator.goodwill", 5)));
                 System.out.print(years.getLast());
             }
         }
         assertThat(years).isNotEmpty().allMatch(year -> year.violations().isEmpty());
     }
 
-    /** Prints the story that {@code simulator.story} gives as text or as a seed. */
+    /** Prints the scenario that {@code simulator.scenario} gives as text or as a seed. */
     @Test
-    void a_story_is_the_same_from_its_seed_and_from_its_text() {
-        String given = System.getProperty("simulator.story", "1");
+    void replays_a_scenario() {
+        String given = System.getProperty("simulator.scenario", "1");
         try (Simulator simulator = new Simulator(Product::new)) {
             Result first = given.matches("-?\\d+")
                     ? simulator.play(Long.parseLong(given))
-                    : simulator.play(Story.parse(given));
-            Result again = simulator.play(Story.parse(first.story().toString()));
+                    : simulator.play(Scenario.parse(given));
+            Result again = simulator.play(Scenario.parse(first.scenario().toString()));
             System.out.println(again);
 
             assertThat(again.summary()).isEqualTo(first.summary());
-            assertThat(again.violations()).isEmpty();
+            assertThat(again.violation()).isNull();
         }
     }
 
     @Test
-    void a_worker_that_skips_begin_call_pays_a_key_twice() {
+    void detects_an_unfenced_send() {
         try (Simulator simulator = new Simulator(Product::new)) {
-            assertThat(simulator.play(STALLED_FOR_DAYS).violations()).isEmpty();
+            assertThat(simulator.play(STALLED_FOR_DAYS).violation()).isNull();
         }
         try (Simulator simulator = new Simulator(SimulatorTest::sendingUnfenced)) {
             Result result = simulator.play(
-                    Story.parse("stripe,webhooks:late,stall:after_claim,ask:30,wait:10m,upload:true,wait:2d"));
-            Result shortest = simulator.shrink(result, "M1 a key is paid twice");
+                    Scenario.parse("stripe,webhooks:late,stall:after_claim,ask:30,wait:10m,upload:true,wait:2d"));
+            Result shortest = simulator.shrink(result);
 
-            assertThat(shortest.symptoms()).containsExactly("M1 a key is paid twice");
-            assertThat(shortest.story()).isEqualTo(STALLED_FOR_DAYS);
+            assertThat(shortest.violation()).isEqualTo("a key is paid twice");
+            assertThat(shortest.scenario()).isEqualTo(STALLED_FOR_DAYS);
         }
     }
 
     @Test
-    void a_product_that_ignores_the_seen_balance_accepts_a_second_click() {
+    void detects_an_ignored_seen_balance() {
         try (Simulator simulator = new Simulator(SimulatorTest::ignoringSeenBalances)) {
             assertThat(simulator
-                            .play(Story.parse("stripe,ask_as_seen:30,click_again"))
-                            .symptoms())
-                    .containsExactly("M15 a second click is accepted");
+                            .play(Scenario.parse("stripe,ask_as_seen:30,click_again"))
+                            .violation()).isEqualTo("a second click is accepted");
         }
     }
 
-    private static Product ignoringSeenBalances(Stage stage, Story story, Truth truth, Product.Wire wire) {
-        return new Product(stage, story, truth, wire) {
+    private static Product ignoringSeenBalances(Stage stage, Scenario scenario, Truth truth, Product.Wire wire) {
+        return new Product(stage, scenario, truth, wire) {
             @Override
             Long seenBalance(Truth.Request request) {
                 return null;
@@ -204,8 +203,8 @@ class SimulatorTest {
         };
     }
 
-    private static Product sendingUnfenced(Stage stage, Story story, Truth truth, Product.Wire wire) {
-        return new Product(stage, story, truth, wire) {
+    private static Product sendingUnfenced(Stage stage, Scenario scenario, Truth truth, Product.Wire wire) {
+        return new Product(stage, scenario, truth, wire) {
             @Override
             void call(ClaimAnswer claim) {
                 if (claim.refund().nextAction() == NextAction.SEND) {
@@ -213,7 +212,7 @@ class SimulatorTest {
                     Function<String, SendRequest> send = text -> new SendRequest(
                             key,
                             PROVIDER,
-                            story.contract().key().keyOf(key),
+                            scenario.contract().key().keyOf(key),
                             api.paymentIds(0).getFirst(),
                             claim.refund().amount(),
                             null,

@@ -31,10 +31,10 @@ import org.jooq.CloseableDSLContext;
 import org.jooq.impl.DSL;
 
 /**
- * What the stories of one thread share: a schema, a connection, the provider's HTTP server and the adapters.
+ * What the scenarios of one thread share: a schema, a connection, the provider's HTTP server and the adapters.
  *
  * <p>The store reads only the database's clock, and {@code SET timestamp} fixes that clock for a session. So time stands still
- * unless the story moves it, however slow the machine is, and no row has to be backdated.
+ * unless the scenario moves it, however slow the machine is, and no row has to be backdated.
  */
 final class Stage implements AutoCloseable {
 
@@ -63,7 +63,7 @@ final class Stage implements AutoCloseable {
 
     Stage() {
         SchemaAccess access = store.access;
-        // A story uses more statements than a worker's cache holds.
+        // A scenario uses more statements than a worker's cache holds.
         pool = Databases.pool(
                 new DatabaseLogin(
                         access.url() + "&prepStmtCacheSize=1000&prepStmtCacheSqlLimit=65536",
@@ -154,18 +154,18 @@ final class Stage implements AutoCloseable {
         return transactions;
     }
 
-    /** The story's adapter. Its time-outs are so long that a slow machine loses no reply. */
-    Adapter adapter(Story story) {
-        return adapters.computeIfAbsent(story.provider(), any -> {
+    /** The scenario's adapter. Its timeouts are so long that a slow machine loses no reply. */
+    Adapter adapter(Scenario scenario) {
+        return adapters.computeIfAbsent(scenario.provider(), any -> {
             Duration patience = Duration.ofMinutes(5);
-            Map<String, String> values = story.brand().api.settings();
+            Map<String, String> values = scenario.brand().api.settings();
             var settings = new ProviderSettings(
                     network.address(),
                     values.get("account"),
-                    story.contract().with(new ProviderContract.HttpLimits(patience, patience, 1)),
+                    scenario.contract().with(new ProviderContract.HttpLimits(patience, patience, 1)),
                     List.of(values.get("webhook-secrets")),
                     values);
-            ProviderType type = installed(story.brand().word());
+            ProviderType type = installed(scenario.brand().word());
             return new Adapter(type.open(settings), type.webhookReader(settings));
         });
     }

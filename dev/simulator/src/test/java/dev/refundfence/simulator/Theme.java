@@ -9,13 +9,19 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * What a random story is mostly about. Chance alone seldom makes the four or five moves that lead to a review, so a theme
+ * What a random scenario is mostly about. Chance alone seldom makes the four or five moves that lead to a review, so a theme
  * opens with such moves. It then draws from its own kinds of move and from a part of the others (swarm testing).
  */
 enum Theme {
     ANYTHING(5, "", ""),
-    /** M7 speaks only of stories without a fault. */
     EVERYDAY(2, "", ""),
+    REFUNDED_YESTERDAY(3, "webhooks? dashboard:25 wait:2d ask:30", "decide"),
+    PARTIAL_DISPUTE(3, "webhooks? dispute:10@6 ask wait? end_dispute:lost", "wait"),
+    CANCEL_OVERTAKES(2, "ask? cancel_first ask?", "ask cancel"),
+    CANCEL_IN_FLIGHT(2, "stall? next_send ask wait? cancel", "cancel operator_cancels wake"),
+    VOUCHER(2, "mark:set? pause? dispute? ask operator_cancels", "ask resume end_dispute"),
+    ALREADY_PAID(3, "dashboard ask decide:already_paid return?", "ask decide"),
+    TWO_REQUESTERS(3, "pause? next_send? desk_refund ask desk_refund? resume", "cancel operator_cancels decide"),
     FAILED_REFUND(2, "next_send? ask return", "take_back ask webhooks"),
     EARLIER_MONEY(2, "webhooks dashboard wait ask", "ask deliver"),
     LOST_MESSAGES(2, "webhooks next_send? ask", "wait"),
@@ -61,7 +67,7 @@ enum Theme {
     ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? ask_for_all", "return"),
     SECOND_CLICK(2, "next_send? ask_as_seen dashboard? click_again", "cancel"),
 
-    // Sellers. Their stories take the themes of batches too.
+    // Sellers. Their scenarios take the themes of batches too.
     SELLER_LEAVES(
             4, "next_send? ask disconnect dashboard? other_payment? ask wait reconnect?", "reconnect wait decide"),
     SELLER_LEAVES_BATCH(
@@ -75,13 +81,15 @@ enum Theme {
             "empty_balance next_send? ask? other_payment? batch start_batch run_batch top_up?",
             "top_up cancel cancel_batch decide"),
 
+    TOP_UP_AFTER_REPLACEMENT(3, "empty_balance ask wait? dashboard top_up", "top_up wait"),
+
     // A restore. As the guide asks, the shop repeats its lost requests before it makes new ones.
     LOST_REQUEST(3, "ask? * back_up * next_send? ask * restore recover recover * recover * recover *", "ask"),
     LOST_SEND(2, "pause ask * back_up next_send? resume * restore recover recover * recover * recover *", "wait"),
     LOST_CANCEL(2, "pause ask * back_up * cancel ask? * restore recover recover * recover * recover *", "cancel"),
     LOST_RESULT(2, "crash? stall? next_send ask back_up * wake? * restore recover recover * recover *", "complete");
 
-    /** Each has seeds of its own, so that a new theme changes no story of the other families. */
+    /** Each has seeds of its own, so that a new theme changes no scenario of the other families. */
     enum Family {
         PLAIN,
         WITH_PAST,
@@ -94,7 +102,7 @@ enum Theme {
 
     private final int weight;
 
-    /** Kinds of move, or whole moves. One with a question mark is made in half of the stories. A star is up to two random moves. */
+    /** Kinds of move, or whole moves. One with a question mark is made in half of the scenarios. A star is up to two random moves. */
     private final String opening;
 
     private final String focus;
@@ -182,10 +190,10 @@ enum Theme {
                 .toList();
     }
 
-    /** A restore is the only exceptional event of its story, so the provider pays every refund as requested. */
+    /** A restore is the only exceptional event of its scenario, so the provider pays every refund as requested. */
     private Move draw(Kind kind, Random random, String amount) {
         Move move = kind.any(random, amount);
-        return family() == Family.WITH_RESTORE && move.isExceptionalSend() ? draw(kind, random, amount) : move;
+        return family() == Family.WITH_RESTORE && move.isExceptional() ? draw(kind, random, amount) : move;
     }
 
     private int share(Kind kind) {

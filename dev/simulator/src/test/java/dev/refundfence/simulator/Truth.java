@@ -22,30 +22,32 @@ final class Truth {
     /** Above this a refund needs an approval, and a decision needs two operators. */
     static final long THRESHOLD = 5_000;
 
-    /** What one operator may decide of a payment: the amount that a liar types, and less than any debt. */
+    /** What one operator may decide of a payment: the amount that a liar types, and less than any item. */
     static final long ALONE_LIMIT = 100;
 
     static final long DAILY_LIMIT = 15_000;
 
-    /** The shop's debts are the first of each payment. */
-    static final int SHOP_DEBTS = 3;
+    /** An item is what a refund is for, such as a jacket. The shop requests refunds for the first items of each payment. */
+    static final int SHOP_ITEMS = 3;
 
     /** What a single request for all that is left asks for. */
-    static final int REST_DEBT = 3;
+    static final int REST_ITEM = 3;
 
-    static final int GOODWILL_DEBT = 8;
+    static final int STRANGER_ITEM = 4;
+    static final int GOODWILL_ITEM = 8;
 
-    /** Debts 0 to 9 are the first payment's, and 10 to 19 the second's. */
-    private static final int DEBTS_PER_PAYMENT = 10;
+    /** Items 0 to 9 are the first payment's, and 10 to 19 the second's. */
+    private static final int ITEMS_PER_PAYMENT = 10;
 
     final List<Request> requests = new ArrayList<>();
     final List<Payout> payouts = new ArrayList<>();
-    final List<Decision> decisions = new ArrayList<>();
+    /** For each decision by operators, the reason of its case. */
+    final List<String> decisions = new ArrayList<>();
 
     /** The requests and cancels that the product has accepted, in their order. */
     final List<Call> calls = new ArrayList<>();
 
-    /** The story in plain words. */
+    /** The scenario in plain words. */
     final List<String> lines = new ArrayList<>();
 
     /** The requests whose send hangs in the network, and may still move money. */
@@ -64,16 +66,15 @@ final class Truth {
     /** What is wrong with the first payment's registration; null if nothing is, or it was corrected. */
     Mistake mistake;
 
-    /** Whether the product has accepted something false or ambiguous that it cannot check. Its sends are still judged, but not its sums. */
-    boolean booksAreMisled;
+    /** Whether the product has accepted a wrong or ambiguous registration that it cannot check. */
+    boolean hasUnverifiableRegistration;
 
     /** The payment that the next request, dashboard refund or dispute concerns. */
     int payment;
 
-    /** Whether anything but a return has gone wrong, or a person has had to decide. */
-    boolean hasTrouble;
+    /** Whether anything has gone wrong. Until then, the simulator skips slow steps that would find nothing to do. */
+    boolean hasFault;
 
-    boolean hasReturn;
 
     /** Whether the shop has registered the payments in krónur. */
     boolean currencyMisstated;
@@ -88,15 +89,12 @@ final class Truth {
     /** Whether a pause or the shop's mark has ever stopped sends. */
     boolean wasHeldUp;
 
-    /** Whether the provider answers no look-up. */
+    /** Whether the provider answers no lookup. */
     boolean silent;
 
-    boolean wasSilent;
 
     /** The payments whose seller has revoked the shop's access now. */
     final Set<Integer> disconnectedSellers = new HashSet<>();
-    /** The payments whose seller has ever done so. */
-    final Set<Integer> everDisconnectedSellers = new HashSet<>();
     /** The payments whose seller has no money now. */
     final Set<Integer> sellersWithoutFunds = new HashSet<>();
 
@@ -104,38 +102,17 @@ final class Truth {
 
     boolean isRestored;
 
-    private final List<Set<Doubt>> doubts = Stream.<Set<Doubt>>generate(() -> EnumSet.noneOf(Doubt.class))
-            .limit(PAYMENTS)
-            .toList();
+    /** The payments about which a caller or an operator has stated something false. */
+    final Set<Integer> falseStatements = new HashSet<>();
+    /** The payments that the shop has ever marked as disputed, or on which operators have acted without being asked. */
+    final Set<Integer> interventions = new HashSet<>();
+    /** The payments with a result that the provider has not reported in time, or only in a way that its contract does not vouch for. */
+    final Set<Integer> undecidable = new HashSet<>();
 
-    /** What a careful engineer could not settle with all that the product can know. Only a doubt justifies asking a person. */
-    enum Doubt {
-        OTHER_MONEY("a dashboard refund, a transfer or an operator's refund may have paid the same debt"),
-        DISPUTE("the customer's bank has taken money back, or may"),
-        UNANSWERED_SEND("a send got no answer, and neither a look-up nor a resend can tell what became of it"),
-        MISSING_RESULT("the provider has not reported a refund's end within its time limit"),
-        ODD_ANSWER("the provider has paid another amount, or refused for a cause that a person must remove"),
-        UNCERTAIN_FAILURE("a failure cannot be checked, has crossed a worker's write, or was taken back"),
-        UNCOLLECTED("the payment's own money has failed, or has not arrived for weeks"),
-        SILENT_PROVIDER("the provider has answered no look-up"),
-        FALSE_INPUT("a caller, an operator or a file has said something untrue"),
-        FALSE_LINE("a settlement file has a false line that can be refuted"),
-        OPERATORS_ACT("operators have acted on their own, and not merely worked off the list"),
-        DATA_LOSS("the database was restored from a backup");
+    private final List<Set<String>> events =
+            Stream.<Set<String>>generate(HashSet::new).limit(PAYMENTS).toList();
 
-        final String why;
 
-        Doubt(String why) {
-            this.why = why;
-        }
-
-        String word() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-
-    /** A decision by one or two people. {@code reason}: why the product listed the case; null if they chose it themselves. */
-    record Decision(int payment, Desk.Verb verb, String reason) {}
 
     record Call(Request request, boolean isCancel) {}
 
@@ -173,11 +150,11 @@ final class Truth {
         }
     }
 
-    /** One operation key, asking that one debt be paid. */
+    /** One operation key, asking that one item be paid. */
     static final class Request {
         final String key;
         final Asker asker;
-        final int debt;
+        final int item;
         final Instant askedAt;
 
         /** For all that is left: what the product has made of that, or the captured amount until then. */
@@ -192,13 +169,16 @@ final class Truth {
         /** The request that it repeats under a new key, with the same seen balance; null if none. */
         Request firstClick;
 
+        /** The shop, one batch, or one request at the desk. */
+        String requester;
+
         Heard heard = Heard.REFUSED;
         long heardCents;
 
         /** All that its caller has heard since the acceptance. */
         final List<Heard> events = new ArrayList<>();
 
-        /** The line of the story at which it was accepted; zero while the product does not have it. */
+        /** The line of the scenario at which it was accepted; zero while the product does not have it. */
         int acceptedAt;
 
         /** Whether it is an old system's refund, which the product has from a declaration. */
@@ -216,22 +196,15 @@ final class Truth {
         boolean waitsForBatchRunner;
 
         boolean inKronur;
-        boolean wasRefused;
         boolean approved;
 
-        /** Whether approved refunds left no room for it when it was refused. That refusal is repeated for ever. */
-        boolean didNotFit;
 
         /** Why the provider last refused one of its sends; null if it never did. */
         Provider.Refusal refusal;
 
-        /** The payouts that operators could see when they said that it is owed beside other money. */
-        final Set<Payout> owedBeside = new HashSet<>();
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
-        /** Whether its latest refusal was for the daily limit, which is judged by itself. */
-        boolean isOverDailyLimit;
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;
@@ -239,19 +212,17 @@ final class Truth {
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
 
-        /** Whether a decision about it waits for its second operator, or did until that was rejected. */
-        boolean hasProposal;
 
-        /** Whether its batch was cancelled before its first send. */
-        boolean cancelIsRemembered;
+        /** Whether the shop or an operator has cancelled or rejected it, or its batch was cancelled before its first send. */
+        boolean isWithdrawn;
+        /** Whether the provider has declined it for a reason of its own, and not because of a dispute or another refund. */
+        boolean wasDeclined;
 
         /** How many requests have left for the provider, and how many things went wrong with them. */
         int sends;
 
         int sendFaults;
 
-        /** When a worker last finished a step for it that sent nothing. */
-        Instant lookedUpAt = Instant.EPOCH;
 
         /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
         boolean wasUnanswered;
@@ -259,24 +230,20 @@ final class Truth {
         /** The time of its first send; null until then. */
         Instant sentTime;
 
-        /** Whether the provider was silent at any time since its acceptance, or since operators last released it. */
-        boolean metSilence;
 
-        Request(String key, Asker asker, int debt, long cents, Instant askedAt) {
+        Request(String key, Asker asker, int item, long cents, Instant askedAt) {
             this.key = key;
             this.asker = asker;
-            this.debt = debt;
+            this.item = item;
             this.cents = cents;
             this.askedAt = askedAt;
+            requester = asker == Asker.OPERATOR ? "desk " + key : asker.name();
         }
 
         int payment() {
-            return paymentOf(debt);
+            return paymentOf(item);
         }
 
-        boolean everEndedUnpaid() {
-            return events.stream().anyMatch(event -> event != Heard.SUCCEEDED);
-        }
 
         boolean awaitsApproval() {
             return acceptedAt > 0 && !approved && needsApproval;
@@ -304,7 +271,7 @@ final class Truth {
     static final class Payout {
         final String id;
         final Way way;
-        final int debt;
+        final int item;
         final long cents;
         Instant madeAt;
         Status status;
@@ -317,8 +284,6 @@ final class Truth {
         /** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
         boolean hasVanished;
 
-        /** For a dispute: whether it was ever lost. */
-        boolean wasEverPaid;
 
         /** Why Adyen refused it after receiving it; else null. */
         Provider.Refusal refusal;
@@ -332,17 +297,13 @@ final class Truth {
         /** How often it has come alive after a failure: a refund that is paid after all, or a dispute that is reopened. */
         int revivals;
 
-        /** The line of the story at which the product was first told of it, since its last revival; zero until then. */
+        /** The line of the scenario at which the product was first told of it, since its last revival; zero until then. */
         int toldAt;
 
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
 
-        /** Whether a webhook, even one that only names it, has arrived since it got its present status. */
-        boolean webhookHasArrived;
 
-        /** The line of the story at which it got its present status. */
-        int changedAt;
 
         /** Whether the product knew of it when operators accepted that its payment has paid too much. */
         boolean wasInAcceptedCase;
@@ -350,24 +311,24 @@ final class Truth {
         /** The key under which the shop's old system has made it; null if that has not. */
         String oldKey;
 
-        /** The lines of the story at which the shop first declared it, and first gave its key; zero until then. */
+        /** The lines of the scenario at which the shop first declared it, and first gave its key; zero until then. */
         int declaredAt;
 
         int keyedAt;
 
-        /** Whether its declaration says that it has paid another debt than any request. */
+        /** Whether its declaration says that it has paid another item than any request. */
         boolean isHistory;
 
-        private Payout(String id, Way way, int debt, long cents, Instant madeAt) {
+        private Payout(String id, Way way, int item, long cents, Instant madeAt) {
             this.id = id;
             this.way = way;
-            this.debt = debt;
+            this.item = item;
             this.cents = cents;
             this.madeAt = madeAt;
         }
 
         int payment() {
-            return paymentOf(debt);
+            return paymentOf(item);
         }
 
         /** Whether the customer has this money or is getting it. */
@@ -377,6 +338,11 @@ final class Truth {
 
         boolean isRefund() {
             return way == Way.SENT || way == Way.DASHBOARD;
+        }
+
+        /** Whether it was made without the product. A manual payout for a refund passes the product's gate, so it is not external. */
+        boolean isExternal() {
+            return way == Way.TRANSFER ? request == null || oldKey != null : way == Way.DASHBOARD || way == Way.DISPUTE;
         }
 
         boolean isOpenDispute() {
@@ -397,26 +363,16 @@ final class Truth {
         return ofPayment == 0 ? debit : BankDebit.State.ARRIVED;
     }
 
-    /** Whether the provider answers no look-up about this payment now. */
-    boolean isSilentAbout(int payment) {
-        return silent || disconnectedSellers.contains(payment);
+
+
+
+    static int paymentOf(int item) {
+        return item / ITEMS_PER_PAYMENT;
     }
 
-    boolean wasSilentAbout(int payment) {
-        return wasSilent || everDisconnectedSellers.contains(payment);
-    }
-
-    boolean hasFault() {
-        return hasTrouble || hasReturn;
-    }
-
-    static int paymentOf(int debt) {
-        return debt / DEBTS_PER_PAYMENT;
-    }
-
-    /** That debt of the present {@link #payment}. */
-    int debt(int number) {
-        return payment * DEBTS_PER_PAYMENT + number;
+    /** That item of the present {@link #payment}. */
+    int item(int number) {
+        return payment * ITEMS_PER_PAYMENT + number;
     }
 
     /** The first payment, and the second once anything has happened to it. */
@@ -430,12 +386,12 @@ final class Truth {
                 .toList();
     }
 
-    Request request(Asker asker, int debt, long cents) {
-        return request("r" + (requests(request -> !request.isHistory).size() + 1), asker, debt, cents);
+    Request request(Asker asker, int item, long cents) {
+        return request("r" + (requests(request -> !request.isHistory).size() + 1), asker, item, cents);
     }
 
-    Request request(String key, Asker asker, int debt, long cents) {
-        Request request = new Request(key, asker, debt, cents, now);
+    Request request(String key, Asker asker, int item, long cents) {
+        Request request = new Request(key, asker, item, cents, now);
         request.inKronur = currencyMisstated && asker != Asker.STRANGER;
         requests.add(request);
         return request;
@@ -443,7 +399,7 @@ final class Truth {
 
     /** The succeeded refund that a declaration with its key makes of an old system's payout. */
     Request history(Payout old) {
-        Request request = request(old.oldKey, Asker.SHOP, old.debt, old.cents);
+        Request request = request(old.oldKey, Asker.SHOP, old.item, old.cents);
         request.isHistory = true;
         request.acceptedAt = lines.size();
         request.heard = Heard.SUCCEEDED;
@@ -477,17 +433,17 @@ final class Truth {
                 .sum();
     }
 
-    Payout pay(String id, Way way, int debt, long cents, Status status) {
-        Payout payout = new Payout(id, way, debt, cents, now);
+    Payout pay(String id, Way way, int item, long cents, Status status) {
+        Payout payout = new Payout(id, way, item, cents, now);
         payout.status = status;
         payouts.add(payout);
         return payout;
     }
 
-    /** A bank transfer for that request's debt, which the product is told of at once. */
+    /** A bank transfer for that request's item, which the product is told of at once. */
     Payout transfer(Request request) {
         Payout transfer =
-                pay("transfer_" + (payouts.size() + 1), Way.TRANSFER, request.debt, request.cents, Status.PAID);
+                pay("transfer_" + (payouts.size() + 1), Way.TRANSFER, request.item, request.cents, Status.PAID);
         tell(transfer);
         return transfer;
     }
@@ -517,12 +473,15 @@ final class Truth {
         return gone(payout -> payout.payment() == ofPayment && which.test(payout));
     }
 
-    boolean requestsFitBesideOutsideMoney(int ofPayment) {
-        return asked(ofPayment, request -> !request.isHistory && request.acceptedAt > 0)
-                        + payoutsOf(ofPayment, other -> other.way != Way.SENT && other.mayCount()).stream()
-                                .mapToLong(other -> other.cents)
-                                .sum()
-                <= captured[ofPayment];
+
+    /** What the customer has or is getting for the item. */
+    long paidFor(int item) {
+        return gone(payout -> payout.item == item);
+    }
+
+    /** The payment's exceptional events that no payout or request shows, such as a restore. */
+    Set<String> events(int ofPayment) {
+        return events.get(ofPayment);
     }
 
     void tell(Payout payout) {
@@ -531,43 +490,23 @@ final class Truth {
         }
     }
 
-    void doubt(int ofPayment, Doubt doubt) {
-        doubts.get(ofPayment).add(doubt);
-    }
 
-    void doubtAllPayments(Doubt doubt) {
-        doubts.forEach(ofPayment -> ofPayment.add(doubt));
-    }
 
-    /** The doubts that single moves have caused. {@link ProgressJudge#doubts} adds those that arise between moves. */
-    Set<Doubt> doubts(int ofPayment) {
-        return doubts.get(ofPayment);
-    }
 
-    boolean hasDoubt(int ofPayment, Doubt... anyOf) {
-        return Stream.of(anyOf).anyMatch(doubts(ofPayment)::contains);
-    }
 
     boolean hasPayout(int ofPayment, Predicate<Payout> which) {
         return !payoutsOf(ofPayment, which).isEmpty();
     }
 
-    /** Whether the shop's mark is set, or the payment has a dispute whose end the product has not been shown. */
-    boolean mayLookDisputed(int ofPayment) {
-        return marked.contains(ofPayment)
-                || hasPayout(
-                        ofPayment,
-                        payout -> payout.way == Way.DISPUTE && (payout.isOpenDispute() || !payout.statusIsTold));
-    }
 
-    /** Adds a line to the story. Returns true, so that a move can end with it. */
+    /** Adds a line to the scenario. Returns true, so that a move can end with it. */
     boolean say(String line) {
         return lines.add(line);
     }
 
     /** As {@link #say}, for something that should not happen on a good day. */
     boolean fault(String line) {
-        hasTrouble = true;
+        hasFault = true;
         return say(line);
     }
 

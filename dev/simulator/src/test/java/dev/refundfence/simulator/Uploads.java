@@ -4,7 +4,6 @@ import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.simulator.Desk.Entry;
 import dev.refundfence.simulator.Desk.Line;
-import dev.refundfence.simulator.Truth.Doubt;
 import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Status;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The settlement files that operators upload: the provider's true one, or one with a single misleading line. */
-record Uploads(Truth truth, Story story, Desk desk) {
+record Uploads(Truth truth, Scenario scenario, Desk desk) {
 
     boolean upload(Move move) {
         if (move.how().equals("true")) {
@@ -25,7 +24,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
                 truth.live(payout -> payout.isRefund() && payout.status == Status.PAID && canBeChecked(payout)));
         Payout dispute = move.pick(truth.payouts(payout -> payout.way == Way.DISPUTE && payout.status != Status.PAID));
         Request asked = move.pick(truth.requests(request -> request.acceptedAt > 0));
-        Api api = story.brand().api;
+        Api api = scenario.brand().api;
         Line line = switch (move.how()) {
             case "invented" -> new Line(Entry.PAID, api.id(Way.DASHBOARD, 98), 3_000, truth.payment, null);
             case "invented_chargeback" ->
@@ -54,10 +53,10 @@ record Uploads(Truth truth, Story story, Desk desk) {
         if (line == null) {
             return false;
         }
-        // Without a look-up, a line about real money can leave a trace. An invented refund ends with its dismissal.
-        boolean isInvented = move.how().equals("invented");
-        boolean canBeRefuted = story.looksUpAnyRefund() || (isInvented && story.isAt(Brand.ADYEN));
-        truth.doubtAllPayments(canBeRefuted ? Doubt.FALSE_LINE : Doubt.FALSE_INPUT);
+        truth.events(line.payment()).add("wrong file");
+        if (move.how().equals("wrong_payment")) {
+            truth.events(paid.payment()).add("wrong file");
+        }
         desk.upload(List.of(line));
         return truth.fault("An operator uploads a misleading line: %s of %s on payment %d is %s%s."
                 .formatted(
@@ -70,7 +69,7 @@ record Uploads(Truth truth, Story story, Desk desk) {
 
     /** Where no refund can be looked up, nothing could correct a false line that is the only news of its refund's id. */
     private boolean canBeChecked(Payout refund) {
-        return !story.isAt(Brand.ADYEN) || refund.toldAt > 0;
+        return !scenario.isAt(Brand.ADYEN) || refund.toldAt > 0;
     }
 
     /** Returns false if the file would be empty. */
@@ -85,9 +84,9 @@ record Uploads(Truth truth, Story story, Desk desk) {
         }
         truth.say("An operator uploads the provider's true settlement file.");
         for (Payout payout : settled) {
-            // Anybody can write a file, and without a look-up, as at Adyen, nothing can confirm a line.
-            if (story.contract().lookup().ways().isEmpty() && !payout.statusIsTold) {
-                truth.doubt(payout.payment(), payout.way == Way.SENT ? Doubt.MISSING_RESULT : Doubt.OTHER_MONEY);
+            // Anybody can write a file, and without a lookup, as at Adyen, nothing can confirm a line.
+            if (scenario.contract().lookup().ways().isEmpty() && !payout.statusIsTold) {
+                truth.undecidable.add(payout.payment());
             }
             if (payout.isLive()) {
                 lines.add(line(payout.way == Way.DISPUTE ? Entry.CHARGEBACK : Entry.PAID, payout));

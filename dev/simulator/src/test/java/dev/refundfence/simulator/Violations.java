@@ -1,90 +1,71 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.simulator.Truth.Doubt;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** What the judges have found in one story. */
+/** The first violation of a scenario, which ends it, and the exemptions that it has needed until then. */
 final class Violations {
-
-    /**
-     * A broken invariant.
-     *
-     * @param symptom the invariant and how it is broken, without keys or amounts, so that it is the same in a shorter story
-     * @param detail the keys and amounts
-     */
-    record Violation(String symptom, String detail) {}
-
     private final Truth truth;
-    private final List<Violation> found = new ArrayList<>();
-    private final Set<Excuse> excuses = EnumSet.noneOf(Excuse.class);
-    private final Set<Doubt> doubts = EnumSet.noneOf(Doubt.class);
+    private final Set<Exemption> exemptions = EnumSet.noneOf(Exemption.class);
+    private String first;
     private List<String> linesUntilEnd;
 
     Violations(Truth truth) {
         this.truth = truth;
     }
 
-    /** Records a violation after which the story can go on, such as a needless review. Each symptom counts once. */
-    void add(String symptom, String detail) {
-        if (!endTheStory() && found.stream().noneMatch(other -> other.symptom().equals(symptom))) {
-            found.add(new Violation(symptom, detail));
-            truth.say("!! " + symptom + " (" + detail + ")");
-        }
-    }
-
-    /** Records a violation after which the truth and the product no longer agree, so that nothing more can be judged. */
-    void addLast(String symptom, String detail) {
-        if (!endTheStory()) {
-            add(symptom, detail);
+    /**
+     * Records a violation of an invariant that holds in every tier.
+     *
+     * @param invariant how it is broken, without keys or amounts, so that the text is the same in a shorter scenario
+     * @param detail the keys and amounts
+     */
+    void inAnyTier(String invariant, String detail) {
+        if (!endScenario()) {
+            first = invariant;
+            truth.say("!! " + invariant + " (" + detail + ")");
             linesUntilEnd = List.copyOf(truth.lines);
         }
     }
 
-    /** Ends a story that the truth cannot follow any further. */
-    void endWithoutVerdict(Excuse why) {
-        excuse(why);
-        if (!endTheStory()) {
+    /** Records a violation unless the payment is in tier 3. */
+    void inTiers1And2(int payment, String invariant, String detail) {
+        if (!exemptIf(Tier.of(truth, payment) == Tier.EVERYTHING_ELSE, Exemption.TIER_3)) {
+            inAnyTier(invariant, detail);
+        }
+    }
+
+    /** Counts the exemption if it applies, and returns whether it does. Call it only where an invariant would otherwise be broken. */
+    boolean exemptIf(boolean applies, Exemption exemption) {
+        if (applies && !endScenario()) {
+            exemptions.add(exemption);
+        }
+        return applies;
+    }
+
+    /** Ends a scenario that the {@link Truth} cannot follow any further. */
+    void endWith(Exemption exemption) {
+        if (!endScenario()) {
+            exemptions.add(exemption);
             linesUntilEnd = List.copyOf(truth.lines);
         }
     }
 
-    boolean endTheStory() {
+    boolean endScenario() {
         return linesUntilEnd != null;
     }
 
-    List<Violation> all() {
-        return List.copyOf(found);
+    /** Null if there is none. */
+    String first() {
+        return first;
     }
 
     List<String> lines() {
-        return endTheStory() ? linesUntilEnd : truth.lines;
+        return endScenario() ? linesUntilEnd : truth.lines;
     }
 
-    /** Counts the excuse, and returns whether there is one. Call it only where an invariant would otherwise be broken. */
-    boolean excuse(Excuse excuse) {
-        if (excuse != null && !endTheStory()) {
-            excuses.add(excuse);
-        }
-        return excuse != null;
-    }
-
-    boolean excuseIf(boolean applies, Excuse excuse) {
-        return applies && excuse(excuse);
-    }
-
-    /** Counts a doubt that has justified a review or a case. */
-    void explainBy(Doubt doubt) {
-        doubts.add(doubt);
-    }
-
-    Set<Excuse> excuses() {
-        return Set.copyOf(excuses);
-    }
-
-    Set<Doubt> doubts() {
-        return Set.copyOf(doubts);
+    Set<Exemption> exemptions() {
+        return EnumSet.copyOf(exemptions);
     }
 }

@@ -19,20 +19,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The product's background work, the webhooks on their way to it, and the passing of time. A worker stalls by playing the story's next
+ * The product's background work, the webhooks on their way to it, and the passing of time. A worker stalls by playing the scenario's next
  * moves itself, in the middle of its step.
  */
 final class Workers implements Product.Wire {
 
-    /** The rest of the story, as the workers need it. */
+    /** The rest of the scenario, as the workers need it. */
     interface Surroundings {
-        /** Plays moves until the stalled worker is woken, or the story ends. */
+        /** Plays moves until the stalled worker is woken, or the scenario ends. */
         void playWhileStalled();
 
-        /** All that is due is done. */
-        void workersAreIdle(Plan plan);
+        /** Delivers the events that are waiting. */
+        void callersListen();
 
-        /** Returns whether the story goes on. */
+        /** Returns whether the scenario goes on. */
         boolean sendLeaves(Request request, String providerPaymentId);
 
         /** A read of a payment has its answer, which the product has not stored yet. */
@@ -41,7 +41,7 @@ final class Workers implements Product.Wire {
 
     /**
      * The times after the last move or send at which due work is done. Doing each retry at its own time would take hundreds of rounds
-     * for a day. These are close enough for the look-ups after a lost request: two within minutes at Stripe, three in the second hour
+     * for a day. These are close enough for the lookups after a lost request: two within minutes at Stripe, three in the second hour
      * at PayPal.
      */
     private static final List<Duration> ROUNDS =
@@ -62,7 +62,7 @@ final class Workers implements Product.Wire {
     private final Provider provider;
     private final Network network;
     private final Violations violations;
-    private final ProgressJudge progress;
+    private final Checker checker;
     private final Surroundings surroundings;
 
     /** The refunds whose claim was refused since the last move, as during a pause. The dispatcher would not admit them. */
@@ -78,14 +78,14 @@ final class Workers implements Product.Wire {
             Provider provider,
             Network network,
             Violations violations,
-            ProgressJudge progress,
+            Checker checker,
             Surroundings surroundings,
             Function<Product.Wire, Product> wiring) {
         this.truth = truth;
         this.provider = provider;
         this.network = network;
         this.violations = violations;
-        this.progress = progress;
+        this.checker = checker;
         this.surroundings = surroundings;
         network.serve(provider);
         product = wiring.apply(this);
@@ -104,14 +104,14 @@ final class Workers implements Product.Wire {
 
     /** Delivers the prompt webhooks and does all that is due, until nothing is. */
     void work() {
-        for (int steps = 0; !violations.endTheStory(); steps++) {
+        for (int steps = 0; !violations.endScenario(); steps++) {
             deliverPrompt();
             if (!step()) {
-                surroundings.workersAreIdle(plan());
+                checker.casesAreOpen(plan().cases());
                 return;
             }
             if (steps == MOST_STEPS_AT_ONCE) {
-                progress.neverRests();
+                violations.inAnyTier("the workers never come to rest", "");
             }
         }
     }
@@ -146,11 +146,9 @@ final class Workers implements Product.Wire {
             return false;
         }
         Request request = truth.request(refund.get().key());
-        int sends = request.sends;
+        
         if (!product.work(request, this::reached)) {
             turnedAway.add(refund.get());
-        } else if (sends > 0 && request.sends == sends) {
-            request.lookedUpAt = truth.now;
         }
         return true;
     }
@@ -170,7 +168,7 @@ final class Workers implements Product.Wire {
             work();
         }
         advanceTo(end.isAfter(truth.now) ? end : truth.now);
-        if (truth.hasFault()) {
+        if (truth.hasFault) {
             product.sweep();
         }
         work();
@@ -187,7 +185,7 @@ final class Workers implements Product.Wire {
     }
 
     private Instant nextRound() {
-        if (violations.endTheStory()) {
+        if (violations.endScenario()) {
             return null;
         }
         Stream<Instant> forRefunds = Stream.concat(timers().map(Open::dueAt), provider.nextArrival().stream())
@@ -208,7 +206,8 @@ final class Workers implements Product.Wire {
     }
 
     private void advanceTo(Instant then) {
-        progress.timePasses(then, plan());
+        surroundings.callersListen();
+        checker.timePasses(then);
         provider.passTimeUntil(then);
     }
 
@@ -237,17 +236,13 @@ final class Workers implements Product.Wire {
         }
         product.webhook(message);
         // A platform cannot keep all events of all its sellers.
-        if (product.story.hasSellers()
+        if (product.scenario.hasSellers()
                 && product.refundable(webhook.about().payout().payment()).isEmpty()) {
             truth.say("  Its payment is not registered, so its webhook is dropped.");
             return;
         }
         network.requireWorking();
 
-        Payout payout = webhook.about().payout();
-        payout.webhookHasArrived |= webhook.form() != Provider.Form.TOTAL
-                && webhook.about().status() == payout.status
-                && webhook.about().revivals() == payout.revivals;
         if (webhook.form() == Provider.Form.WHOLE) {
             provider.received(webhook.about());
         }
@@ -298,7 +293,7 @@ final class Workers implements Product.Wire {
         surroundings.playWhileStalled();
         truth.workerIsStalled = false;
         // After a violation nothing more is to be done.
-        if (dies || violations.endTheStory()) {
+        if (dies || violations.endScenario()) {
             throw new WorkerDies();
         }
         product.tick();

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
  *
  * @param provider a {@link Brand} or an {@link Archetype} in lower case, or {@link #WITH_SELLERS}
  */
-record Story(String provider, List<Move> moves) {
+record Scenario(String provider, List<Move> moves) {
 
     /** Stripe, where each payment is a direct charge of a seller of its own. */
     static final String WITH_SELLERS = "stripe_sellers";
 
-    static Story parse(String text) {
+    static Scenario parse(String text) {
         List<String> words = List.of(text.split(","));
-        return new Story(
+        return new Scenario(
                 words.getFirst(), words.stream().skip(1).map(Move::parse).toList());
     }
 
@@ -56,7 +56,7 @@ record Story(String provider, List<Move> moves) {
         return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
     }
 
-    /** Whether a look-up confirms or refutes any report of a refund. */
+    /** Whether a lookup confirms or refutes any report of a refund. */
     boolean looksUpAnyRefund() {
         return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
     }
@@ -72,8 +72,8 @@ record Story(String provider, List<Move> moves) {
         return contract.with(new Capabilities(terms.webhookIsProof(), true, terms.exponents()));
     }
 
-    Story with(List<Move> others) {
-        return new Story(provider, others);
+    Scenario with(List<Move> others) {
+        return new Scenario(provider, others);
     }
 
     @Override
