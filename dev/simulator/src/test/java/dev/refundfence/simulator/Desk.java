@@ -1,5 +1,9 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.refund.CancelAnswer;
+
+import dev.refundfence.engine.intake.Cancellations;
+
 import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
@@ -378,7 +382,7 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return new Cancellations(transactions).cancel(Product.key(request), FIRST) instanceof CancelAnswer.Cancelled;
+        return new Cancellations(transactions).cancelAsOperator(Product.key(request), FIRST) instanceof CancelAnswer.Cancelled;
     }
 
     /** The balance that the payment's page shows. */

@@ -1,5 +1,7 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.engine.types.Requester;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.Caller;
@@ -363,7 +365,7 @@ class Product {
                 payment,
                 request.isForAll,
                 seenBalance(request));
-        return switch (requests.accept(asked, operator)) {
+        return switch (requests.accept(asked, operator == null ? Requester.SHOP : new Requester.Operator(operator))) {
             case AcceptAnswer.Refused refused ->
                 switch (refused.code()) {
                     case DAILY_LIMIT_EXCEEDED -> Acceptance.OVER_DAILY_LIMIT;
@@ -395,7 +397,8 @@ class Product {
         tick();
         return switch (new Cancellations(transactions).cancel(key(request))) {
             case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
-            case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
+            case CancelAnswer.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
+ case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
             default -> Cancellation.TOO_LATE;
         };
     }
