@@ -222,7 +222,17 @@ final class BatchFiles {
                     truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
                 }
             }
+            if (file.isChecked) {
+                checkLinesForAll(file);
+            }
         }
+    }
+
+    /** The preview fixes the amount of a line for all that is left. */
+    private void checkLinesForAll(File file) {
+        List<FileLine> payable = file.lines.stream().filter(FileLine::isPayable).toList();
+        long cents = payable.stream().mapToLong(line -> line.shown.amount().minor()).sum();
+        payable.stream().filter(line -> line.cents == null).forEach(line -> checker.allIsResolved(line.payment(), cents));
     }
 
     /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
@@ -324,13 +334,7 @@ final class BatchFiles {
         request.heard = Heard.ACCEPTED;
         request.acceptedAt = truth.lines.size();
         registrar.register(line.payment());
-        if (line.cents == null) {
-            request.isForAll = true;
-            checker.acceptedAll(request, file.lines.stream()
-                .filter(FileLine::isPayable)
-                .mapToLong(any -> any.shown.amount().minor())
-                .sum());
-        }
+        request.isForAll = line.cents == null;
     }
 
 

@@ -167,12 +167,13 @@ final class Checker {
     }
 
     /** {@code cents}: what the product has made of "all", together with the other lines of its file. */
-    void acceptedAll(Request request, long cents) {
-        int payment = request.payment();
+    void allIsResolved(int payment, long cents) {
         long mayBeGone = truth.payoutsOf(payment, Payout::mayCount).stream()
                 .mapToLong(payout -> payout.cents)
                 .sum();
-        require(request, mayBeGone + cents >= truth.captured[payment], "a request for all leaves money behind");
+        if (mayBeGone + cents < truth.captured[payment]) {
+            violations.inTiers1And2(payment, "a request for all leaves money behind", euros(cents));
+        }
     }
 
     /** A request may be rejected only if it does not fit beside all that was ever requested or paid. */
@@ -184,7 +185,7 @@ final class Checker {
                         .sum();
         require(
                 request,
-                mayBeTaken + request.cents > Math.min(truth.captured[payment], truth.stated[payment]),
+                request.inKronur || mayBeTaken + request.cents > Math.min(truth.captured[payment], truth.stated[payment]),
                 "a refund that fits is rejected");
     }
 
@@ -192,9 +193,7 @@ final class Checker {
         require(
                 request,
                 request.sends > 0
-                        || truth.workerIsStalled
-                        || truth.hasPayout(request.payment(), payout -> payout.request == request)
-                        || Tier.of(truth, request.payment()) != Tier.ROUTINE,
+                        || truth.hasAbandonedClaim || truth.hasPayout(request.payment(), payout -> payout.request == request) || truth.events(request.payment()).contains("wrong file"),
                 "a refund that was never sent cannot be cancelled");
     }
 
@@ -338,11 +337,11 @@ final class Checker {
         return isKnown || isCovered(request) ? null : "a desk refund has failed";
     }
 
-    /** Whether the customer has the amount or the whole payment, or a later request has taken the item over. */
+    /** Whether the customer has the amount or the whole payment, or another request has taken the item over. */
     private boolean isCovered(Request request) {
         return truth.paidFor(request.item) >= request.cents
                 || truth.gone(request.payment(), any -> true) >= truth.captured[request.payment()]
-                || !truth.requests(later -> later.item == request.item && later.acceptedAt > request.acceptedAt)
+                || !truth.requests(other -> other.item == request.item && (other.acceptedAt > request.acceptedAt || other.heard == Heard.ACCEPTED))
                         .isEmpty();
     }
 

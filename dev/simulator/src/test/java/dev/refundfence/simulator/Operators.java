@@ -257,12 +257,19 @@ final class Operators {
         List<Command> commands = new ArrayList<>();
         for (Listed outflow : page.outflows()) {
             boolean real =
-                    outflow.isTransfer() || !payoutsOf(page.payment(), outflow).isEmpty();
+                    outflow.isTransfer() || !payoutsOf(page.payment(), outflow).isEmpty() || isDeclaredWithoutId(page, outflow);
             if (outflow.inDoubt() || (real ? !outflow.isConfirmed() : outflow.counts())) {
                 commands.add(new Command(real ? Verb.CONFIRM : Verb.DISMISS, outflow.reference(), outflow.id()));
             }
         }
         return commands;
+    }
+
+    private boolean isDeclaredWithoutId(Page page, Listed outflow) {
+        return outflow.reference().startsWith("local:") && truth.hasPayout(page.payment(), payout -> payout.isLive()
+                && payout.declaredAt > 0
+                && payout.cents == outflow.cents()
+                && page.outflows().stream().noneMatch(other -> payout.id.equals(other.reference())));
     }
 
     /** The live payouts that an outflow stands for. */
@@ -393,7 +400,8 @@ final class Operators {
 
     /** For example, support has refunded 25 of the 30 that the shop requests. Operators then refund the other 5 at the desk. */
     private void refundDifference(Request request) {
-        long difference = Math.min(request.cents - receivedFor(request), desk.refundable(request.payment()));
+        long underWay = truth.asked(request.payment(), other -> other != request && other.item == request.item && other.heard == Heard.ACCEPTED && truth.sentFor(other).isEmpty());
+        long difference = Math.min(request.cents - receivedFor(request) - underWay, desk.refundable(request.payment()));
         if (difference > 0) {
             approveIfAccepted(shop.submitAtDesk(request.item, difference));
         }

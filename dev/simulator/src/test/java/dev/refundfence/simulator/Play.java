@@ -251,11 +251,12 @@ final class Play implements Workers.Surroundings {
             settle();
             closeCases();
         }
-        if (shop.repeatRejected()) {
-            settle();
-        }
         checker.requireOpenRefundsInInbox(desk::inbox);
-        closeCases();
+ closeCases();
+ if (shop.repeatRejected()) {
+ settle();
+ closeCases();
+ }
         if (!violations.endScenario() && uploads.uploadTrueFile()) {
             settle();
             closeDisputes();

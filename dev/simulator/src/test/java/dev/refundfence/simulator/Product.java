@@ -109,7 +109,8 @@ class Product {
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
                    COALESCE(review_reason, waits_for), state,
-                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled'))
+                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled'
+                       OR (state = 'cancelled' AND closed_at = created_at)))
               FROM refund_jobs j WHERE NOT refused
             UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
               FROM outflows WHERE next_look_up_at IS NOT NULL

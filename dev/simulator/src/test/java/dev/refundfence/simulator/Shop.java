@@ -210,9 +210,10 @@ final class Shop {
             if (ofItem.getLast() == request && ofItem.stream().allMatch(other -> other.heard.isUnpaid())) {
                 truth.say("The shop repeats " + request.key + ".");
                 submit(request);
-            }
-        }
-        return !rejected.isEmpty();
+ if (request.acceptedAt == 0 && request.mayBeRepeated) {
+ checker.rejected(request);
+}
+ } } return !rejected.isEmpty();
     }
 
     boolean submit(Request request) {
@@ -222,11 +223,11 @@ final class Shop {
         if (answer != Acceptance.ACCEPTED) {
             request.heard = Heard.REFUSED;
             truth.say("  It is rejected: " + answer + ".");
-            boolean isForItsAmount = answer == Acceptance.TOO_LARGE || answer == Acceptance.REFUSED;
-            if (isForItsAmount && !request.isForAll && !request.wasTooLarge) {
+            if (answer == Acceptance.TOO_LARGE && !request.wasTooLarge) {
+                request.wasTooLarge = true;
                 checker.rejected(request);
             }
-            request.wasTooLarge |= answer == Acceptance.TOO_LARGE;
+            request.mayBeRepeated = answer == Acceptance.REFUSED;
             return true;
         }
         request.heard = Heard.ACCEPTED;
@@ -235,7 +236,7 @@ final class Shop {
         if (request.isForAll) {
             request.cents = product.centsOf(request);
             truth.say("  That is " + euros(request.cents) + ".");
-            checker.acceptedAll(request, request.cents);
+            checker.allIsResolved(request.payment(), request.cents);
         }
         request.needsApproval = request.asker == Asker.OPERATOR || request.cents + unapproved > Truth.THRESHOLD;
         listen();

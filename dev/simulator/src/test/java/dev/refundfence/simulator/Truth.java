@@ -99,6 +99,8 @@ final class Truth {
     final Set<Integer> sellersWithoutFunds = new HashSet<>();
 
     boolean workerIsStalled;
+ /** Whether a worker has ever stalled or died. Its claim can delay a cancel. */
+ boolean hasAbandonedClaim;
 
     boolean isRestored;
 
@@ -205,6 +207,8 @@ final class Truth {
 
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
+ /** Whether its latest rejection was temporary, such as while a report is checked. */
+ boolean mayBeRepeated;
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;

@@ -278,6 +278,7 @@ final class Workers implements Product.Wire {
     }
 
     private void reached(String point) {
+ truth.hasAbandonedClaim |= point.equals(crashAt) || point.equals(stallAt);
         if (point.equals(crashAt)) {
             crashAt = null;
             throw new WorkerDies();
