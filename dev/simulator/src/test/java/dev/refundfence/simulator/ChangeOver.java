@@ -157,7 +157,9 @@ final class ChangeOver {
         }
         if (isLie) {
             truth.hasFault = true;
-            truth.falseStatements.addAll(truth.paymentsInUse());
+            truth.falseStatements.add(payment);
+ // The other payment's refund is now recorded on this one.
+ truth.hasUnverifiableRegistration |= how.equals("other_payment");
         }
         transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
         // The entry with the wrong amount names no true refund.

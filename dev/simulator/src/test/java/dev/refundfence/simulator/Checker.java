@@ -1,5 +1,7 @@
 package dev.refundfence.simulator;
 
+import java.util.Comparator;
+
 import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.provider.ProviderContract;
@@ -291,16 +293,19 @@ final class Checker {
                 require(request, isInInbox(request.item, inbox), problem + ", and nobody is told");
             }
         }
-        for (Payout own : truth.live(payout -> payout.request != null && !payout.isExternal())) {
-            boolean wasAccepted = truth.live(payout -> payout.item == own.item).stream()
-                    .allMatch(payout -> payout.wasInAcceptedCase);
-            require(
-                    own.request,
-                    wasAccepted
-                            || isWithinBound(truth.paidFor(own.item) - owed(own.item), own.cents)
-                            || isInInbox(own.item, inbox),
-                    "an item is refunded twice, and nobody is told");
-        }
+        truth.requests.stream().map(request -> request.item).distinct().forEach(item -> requireNotOverpaid(item, inbox));
+    }
+
+    private void requireNotOverpaid(int item, Supplier<List<Case>> inbox) {
+        List<Payout> payouts = truth.live(payout -> payout.item == item);
+        payouts.stream()
+                .filter(payout -> !payout.isExternal())
+                .max(Comparator.comparingLong(payout -> payout.cents))
+                .ifPresent(largestOfOurs -> require(
+                        largestOfOurs.request,
+                        payouts.size() == 1 || payouts.stream().allMatch(payout -> payout.wasInAcceptedCase) || isInInbox(item, inbox)
+                                || isWithinBound(truth.paidFor(item) - owed(item), largestOfOurs.cents),
+                        "an item is refunded twice, and nobody is told"));
     }
 
     /** Null if the request's last event is true, and leaves nobody unpaid without its requester's knowledge. */

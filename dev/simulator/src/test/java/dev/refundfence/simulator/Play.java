@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Plays one scenario on one thread. After each move the workers do all that is due. After the last move the faults stop, operators work
- * off the list, and the judges look at what is left.
+ * off the list, and the {@link Checker} looks at what is left.
  */
 final class Play implements Workers.Surroundings {
 

@@ -56,10 +56,6 @@ record Scenario(String provider, List<Move> moves) {
         return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
     }
 
-    /** Whether a lookup confirms or refutes any report of a refund. */
-    boolean looksUpAnyRefund() {
-        return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
-    }
 
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {

@@ -1,2 +1,2 @@
-/** Plays random scenarios of one payment against the real store, and judges them by its own truth (docs/how-to/test.md). */
+/** Plays random scenarios against the real engine, and checks the failure model from the customer's side (docs/how-to/test.md). */
 package dev.refundfence.simulator;
