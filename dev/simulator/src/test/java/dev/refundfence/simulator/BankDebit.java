@@ -1,6 +1,5 @@
 package dev.refundfence.simulator;
 
-
 /** The first payment as a bank debit, whose money is still on its way, and then arrives or fails. */
 record BankDebit(Truth truth, Scenario scenario, Provider provider, Product product) {
 

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
@@ -32,7 +31,6 @@ final class BatchFiles {
 
         /** What the preview has said; null until then. */
         LineResult shown;
-
 
         /** Null until the started batch has accepted or refused the line. */
         Request request;
@@ -87,7 +85,6 @@ final class BatchFiles {
 
     BatchFiles(
             Truth truth,
-            
             Provider provider,
             Product product,
             Registrar registrar,
@@ -102,7 +99,6 @@ final class BatchFiles {
         this.checker = checker;
         this.violations = violations;
         desk = new BatchDesk(product);
-        
     }
 
     /** A file with new keys, and one line for each amount of a move such as {@code 30+all}. */
@@ -218,7 +214,7 @@ final class BatchFiles {
                 FileLine line = file.lines.get(shown.line() - 1);
                 if (line.shown == null) {
                     line.shown = shown;
-                    
+
                     truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
                 }
             }
@@ -231,8 +227,11 @@ final class BatchFiles {
     /** The preview fixes the amount of a line for all that is left. */
     private void checkLinesForAll(File file) {
         List<FileLine> payable = file.lines.stream().filter(FileLine::isPayable).toList();
-        long cents = payable.stream().mapToLong(line -> line.shown.amount().minor()).sum();
-        payable.stream().filter(line -> line.cents == null).forEach(line -> checker.allIsResolved(line.payment(), cents));
+        long cents =
+                payable.stream().mapToLong(line -> line.shown.amount().minor()).sum();
+        payable.stream()
+                .filter(line -> line.cents == null)
+                .forEach(line -> checker.allIsResolved(line.payment(), cents));
     }
 
     /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
@@ -337,7 +336,6 @@ final class BatchFiles {
         request.isForAll = line.cents == null;
     }
 
-
     private void refuse(File file, FileLine line, LineResult result) {
         truth.say("  %s is refused: %s.".formatted(line.key, result.code()));
         if (!truth.requests(other -> other.key.equals(line.key) && other.acceptedAt > 0)
@@ -361,7 +359,6 @@ final class BatchFiles {
         return line.request;
     }
 
-
     /** When all work has ended. */
     void atEnd() {
 
@@ -375,12 +372,12 @@ final class BatchFiles {
                         && !file.isCheckedAgain
                         && !isInLaterFile(file, line)
                         && !desk.isInInbox(file.id)) {
-                    violations.inTiers1And2(line.payment(), "the inbox lacks a line that a started batch has not paid", line.key);
+                    violations.inTiers1And2(
+                            line.payment(), "the inbox lacks a line that a started batch has not paid", line.key);
                 }
             }
         }
     }
-
 
     /** That file is checked for the line instead. */
     private boolean isInLaterFile(File file, FileLine line) {
@@ -392,8 +389,12 @@ final class BatchFiles {
     /** Whether every request under the line's key and its successors was refused or has failed. */
     private boolean isLeftUnpaid(FileLine line) {
         boolean isPaymentRefunded = line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
- && truth.payoutsOf(line.payment(), any -> true).stream().mapToLong(payout -> payout.cents).sum() >= truth.captured[line.payment()];
- return !isPaymentRefunded && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
+                && truth.payoutsOf(line.payment(), any -> true).stream()
+                                .mapToLong(payout -> payout.cents)
+                                .sum()
+                        >= truth.captured[line.payment()];
+        return !isPaymentRefunded
+                && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
                         .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
     }
 

@@ -112,7 +112,9 @@ final class CaseClosers {
             return decide(page, new Command(Verb.TRANSFER), open.reason());
         }
         boolean isWanted = request.heard == Heard.ACCEPTED && !request.isWithdrawn;
-        if (isWanted && operators.receivedFor(request) > 0 && decide(page, new Command(Verb.ALREADY_PAID), open.reason())) {
+        if (isWanted
+                && operators.receivedFor(request) > 0
+                && decide(page, new Command(Verb.ALREADY_PAID), open.reason())) {
             return true;
         }
         if (isWanted && hasTwin(request) && operators.cancel(request)) {
@@ -127,7 +129,8 @@ final class CaseClosers {
 
     /** Whether another requester's refund for the same item is open too. */
     private boolean hasTwin(Request request) {
-        return !truth.requests(other -> other != request && other.item == request.item && other.heard == Heard.ACCEPTED).isEmpty();
+        return !truth.requests(other -> other != request && other.item == request.item && other.heard == Heard.ACCEPTED)
+                .isEmpty();
     }
 
     /** The last resort, as when a refund has appeared since the product last read the payment. */

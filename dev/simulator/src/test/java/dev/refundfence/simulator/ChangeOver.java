@@ -14,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** A shop that moves in: its old system refunds, and the shop declares those refunds and replays their keys.  */
 final class ChangeOver {
@@ -140,7 +138,10 @@ final class ChangeOver {
         boolean namesRejectedKey = named.stream()
                 .map(payout -> requestUnder(payout.oldKey))
                 .anyMatch(request -> request != null && request.acceptedAt == 0);
-        if (namesRejectedKey || truth.mistake != null || truth.currencyMisstated || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
+        if (namesRejectedKey
+                || truth.mistake != null
+                || truth.currencyMisstated
+                || (isLie ? !addLie(history, payment, how) : history.isEmpty() && transfers.isEmpty())) {
             return false;
         }
         transfers.forEach(transfer -> history.add(transferEntry(transfer)));
@@ -148,7 +149,7 @@ final class ChangeOver {
         if (truth.stated[payment] < truth.captured[payment]) {
             registrar.catchUp();
         }
-        
+
         List<Payout> told = truth.payouts(payout -> payout.toldAt > 0);
         String refusal = registrar.declare(payment, history);
         truth.say("The shop declares " + history + (refusal == null ? "." : ", and is refused: " + refusal));
@@ -158,8 +159,8 @@ final class ChangeOver {
         if (isLie) {
             truth.hasFault = true;
             truth.falseStatements.add(payment);
- // The other payment's refund is now recorded on this one.
- truth.hasUnverifiableRegistration |= how.equals("other_payment");
+            // The other payment's refund is now recorded on this one.
+            truth.hasUnverifiableRegistration |= how.equals("other_payment");
         }
         transfers.forEach(transfer -> declared(transfer, transferEntry(transfer), false));
         // The entry with the wrong amount names no true refund.
@@ -201,9 +202,6 @@ final class ChangeOver {
         return !history.isEmpty();
     }
 
-
-
-
     private void declared(Payout payout, EarlierRefund entry, boolean wasReported) {
         if (entry.providerRefundId() != null || entry.wasPaidAnotherWay()) {
             payout.statusIsTold |= payout.status == Status.PAID && payout.declaredAt == 0;
@@ -223,7 +221,6 @@ final class ChangeOver {
         Request asked = requestUnder(payout.oldKey);
         payout.isHistory = asked == null;
         payout.request = asked == null ? truth.history(payout) : asked;
-        
     }
 
     /** Whether its amount and date lead to this refund and to no other. */
@@ -239,7 +236,6 @@ final class ChangeOver {
                 && payout.madeAt.isBefore(
                         truth.now.minus(scenario.contract().lookup().visibilityDelay()));
     }
-
 
     private Request requestUnder(String key) {
         return truth.requests(request -> request.key.equals(key)).stream()

@@ -1,7 +1,5 @@
 package dev.refundfence.simulator;
 
-import java.util.Comparator;
-
 import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.provider.ProviderContract;
@@ -16,6 +14,7 @@ import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,15 +178,17 @@ final class Checker {
     }
 
     /** A request may be rejected only if it does not fit beside all that was ever requested or paid. */
- void rejected(Request request) {
+    void rejected(Request request) {
         int payment = request.payment();
         long mayBeTaken = truth.asked(payment, other -> other != request)
                 + truth.payoutsOf(payment, payout -> payout.way != Way.RELEASE).stream()
-                        .mapToLong(payout -> payout.cents - (payout.way == Way.SENT ? Math.min(payout.cents, payout.request.cents) : 0))
+                        .mapToLong(payout -> payout.cents
+                                - (payout.way == Way.SENT ? Math.min(payout.cents, payout.request.cents) : 0))
                         .sum();
         require(
                 request,
-                request.inKronur || mayBeTaken + request.cents > Math.min(truth.captured[payment], truth.stated[payment]),
+                request.inKronur
+                        || mayBeTaken + request.cents > Math.min(truth.captured[payment], truth.stated[payment]),
                 "a refund that fits is rejected");
     }
 
@@ -195,7 +196,9 @@ final class Checker {
         require(
                 request,
                 request.sends > 0
-                        || truth.hasAbandonedClaim || truth.hasPayout(request.payment(), payout -> payout.request == request) || truth.events(request.payment()).contains("wrong file"),
+                        || truth.hasAbandonedClaim
+                        || truth.hasPayout(request.payment(), payout -> payout.request == request)
+                        || truth.events(request.payment()).contains("wrong file"),
                 "a refund that was never sent cannot be cancelled");
     }
 
@@ -214,10 +217,11 @@ final class Checker {
             outage = outage.plus(Duration.between(truth.now, then));
         }
         if (truth.debit == BankDebit.State.SETTLING && then.isAfter(Truth.START.plus(LONGEST_DEBIT))) {
- truth.events(0).add("debit");
-}
- Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(WORKER_DELAY);
-        truth.payouts(payout -> payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
+            truth.events(0).add("debit");
+        }
+        Instant overdue = then.minus(contract.timeLimits().pendingFor()).plus(WORKER_DELAY);
+        truth.payouts(payout ->
+                        payout.way == Way.SENT && payout.request.sentTime.isBefore(overdue) && lacksResult(payout))
                 .forEach(payout -> truth.undecidable.add(payout.payment()));
         for (Request request : truth.requests) {
             if (isSendable(request)) {
@@ -229,9 +233,10 @@ final class Checker {
         }
     }
 
-    /** Adyen tells a result only by webhook. */
+    /** Without lookups, as at Adyen, only a webhook that counts as proof can report the result. */
     private boolean lacksResult(Payout payout) {
-        return payout.status == Status.PENDING || (contract.lookup().ways().isEmpty() && !payout.statusIsTold);
+        boolean isProvenByWebhook = payout.statusIsTold && contract.capabilities().webhookIsProof();
+ return payout.status == Status.PENDING || (contract.lookup().ways().isEmpty() && !isProvenByWebhook);
     }
 
     private boolean isSendable(Request request) {
@@ -259,7 +264,8 @@ final class Checker {
 
     private boolean contractCannotDecide(int payment) {
         return truth.undecidable.contains(payment)
-                || truth.requestsOf(payment).stream().anyMatch(request -> request.wasUnanswered && !canBeSettled(request));
+                || truth.requestsOf(payment).stream()
+                        .anyMatch(request -> request.wasUnanswered && !canBeSettled(request));
     }
 
     /** Whether a lookup or a resend settles an unanswered send, if nothing else has gone wrong with it or delayed it. */
@@ -293,7 +299,10 @@ final class Checker {
                 require(request, isInInbox(request.item, inbox), problem + ", and nobody is told");
             }
         }
-        truth.requests.stream().map(request -> request.item).distinct().forEach(item -> requireNotOverpaid(item, inbox));
+        truth.requests.stream()
+                .map(request -> request.item)
+                .distinct()
+                .forEach(item -> requireNotOverpaid(item, inbox));
     }
 
     private void requireNotOverpaid(int item, Supplier<List<Case>> inbox) {
@@ -303,7 +312,9 @@ final class Checker {
                 .max(Comparator.comparingLong(payout -> payout.cents))
                 .ifPresent(largestOfOurs -> require(
                         largestOfOurs.request,
-                        payouts.size() == 1 || payouts.stream().allMatch(payout -> payout.wasInAcceptedCase) || isInInbox(item, inbox)
+                        payouts.size() == 1
+                                || payouts.stream().allMatch(payout -> payout.wasInAcceptedCase)
+                                || isInInbox(item, inbox)
                                 || isWithinBound(truth.paidFor(item) - owed(item), largestOfOurs.cents),
                         "an item is refunded twice, and nobody is told"));
     }
@@ -320,7 +331,8 @@ final class Checker {
         return switch (request.heard) {
             case ACCEPTED, REFUSED -> null;
             case SUCCEEDED -> paid == request.heardCents ? null : "a refund that was reported as paid is not";
-            case CANCELLED -> request.isWithdrawn || request.isOfCancelledBatch ? null : "a refund is cancelled for no reason";
+            case CANCELLED ->
+                request.isWithdrawn || request.isOfCancelledBatch ? null : "a refund is cancelled for no reason";
             case PAID_ANOTHER_WAY -> isCovered(request) ? null : "a refund that was paid another way is not";
             case RETURNED -> isCovered(request) ? null : "a returned refund is unpaid";
             case FAILED -> problemOfFailure(request);
@@ -346,7 +358,8 @@ final class Checker {
     private boolean isCovered(Request request) {
         return truth.paidFor(request.item) >= request.cents
                 || truth.gone(request.payment(), any -> true) >= truth.captured[request.payment()]
-                || !truth.requests(other -> other.item == request.item && (other.acceptedAt > request.acceptedAt || other.heard == Heard.ACCEPTED))
+                || !truth.requests(other -> other.item == request.item
+                                && (other.acceptedAt > request.acceptedAt || other.heard == Heard.ACCEPTED))
                         .isEmpty();
     }
 
@@ -362,9 +375,9 @@ final class Checker {
         long gone = truth.gone(payment, any -> true);
         String detail = "the records say " + euros(books.gone()) + ", and the truth is " + euros(gone);
         if (books.reserved() != 0) {
- violations.inTiers1And2(payment, "money stays reserved", euros(books.reserved()));
-}
- if (books.gone() == gone
+            violations.inTiers1And2(payment, "money stays reserved", euros(books.reserved()));
+        }
+        if (books.gone() == gone
                 || violations.exemptIf(truth.hasUnverifiableRegistration, Exemption.UNVERIFIABLE_REGISTRATION)) {
             return;
         }
@@ -377,8 +390,8 @@ final class Checker {
 
     /** {@code announced}: the ids of the external money that the shop's events have announced, and have not taken back. */
     void requireAnnounced(Supplier<Set<String>> announced) {
-        for (Payout payout : truth.payouts(any ->
-                any.isExternal() && any.way != Way.TRANSFER && any.request == null && any.declaredAt == 0)) {
+        for (Payout payout : truth.payouts(
+                any -> any.isExternal() && any.way != Way.TRANSFER && any.request == null && any.declaredAt == 0)) {
             if (announced.get().contains(payout.id) != payout.isLive()
                     && !violations.exemptIf(truth.hasUnverifiableRegistration, Exemption.UNVERIFIABLE_REGISTRATION)) {
                 violations.inTiers1And2(payout.payment(), "no event tells the shop of external money", payout.id);

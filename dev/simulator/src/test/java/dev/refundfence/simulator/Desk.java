@@ -1,9 +1,5 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.refund.CancelAnswer;
-
-import dev.refundfence.engine.intake.Cancellations;
-
 import static dev.refundfence.simulator.Product.PROVIDER;
 
 import dev.refundfence.core.Money;
@@ -15,6 +11,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -35,6 +32,7 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SettlementLine;
+import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.simulator.Truth.Request;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,11 +57,11 @@ final class Desk {
     /** What the reason of a case tells the person who reads it. */
     enum Topic {
         /** The refund can be sent again once its obstacle is removed. */
- FIX_AND_RESEND,
+        FIX_AND_RESEND,
         /** The customer may have been paid another way, so the refund is not sent. */
- POSSIBLE_DUPLICATE,
+        POSSIBLE_DUPLICATE,
         DATA_LOSS,
-        
+
         /** A report has put the books in doubt, and the payment cannot be read. */
         UNREAD,
         /** Two payouts may be one item, or exceed the payment. */
@@ -74,11 +72,10 @@ final class Desk {
 
         static Topic of(String reason) {
             return switch (reason) {
-                
                 case "fix_and_resend" -> FIX_AND_RESEND;
                 case "possible_duplicate" -> POSSIBLE_DUPLICATE;
                 case "data_loss" -> DATA_LOSS;
-                
+
                 case "payment_unread" -> UNREAD;
                 case "paid_twice", "exceeds_captured" -> TOO_MUCH_PAID;
                 case "not_paid_after_all" -> NOT_PAID_AFTER_ALL;
@@ -121,7 +118,7 @@ final class Desk {
      * The page of a refund, or with a null {@code request} of a payment. It may be out of date by now.
      *
      * @param offers the decisions that apply, although the product may still refuse them
-     
+     *
      */
     record Page(
             int payment,
@@ -129,7 +126,7 @@ final class Desk {
             String version,
             Set<Verb> offers,
             List<Listed> outflows,
-            
+
             List<Difference> differences) {}
 
     enum Verb {
@@ -272,7 +269,6 @@ final class Desk {
                         .filter(verb -> choices.contains(resolution(verb)))
                         .collect(Collectors.toSet()),
                 standing.outflows().stream().map(Desk::listed).toList(),
-                
                 standing.cases().stream()
                         .filter(stored -> !stored.accepted())
                         .map(stored -> new Difference(
@@ -382,7 +378,8 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return new Cancellations(transactions).cancelAsOperator(Product.key(request), FIRST) instanceof CancelAnswer.Cancelled;
+        return new Cancellations(transactions).cancelAsOperator(Product.key(request), FIRST)
+                instanceof CancelAnswer.Cancelled;
     }
 
     /** The balance that the payment's page shows. */

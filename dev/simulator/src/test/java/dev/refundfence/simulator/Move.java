@@ -123,7 +123,11 @@ record Move(Kind kind, String how, int which) {
         static final Set<Kind> OF_THE_PAST = EnumSet.range(OLD_REFUND, CORRECT);
 
         /** What may happen in a scenario without a fault. */
-        static final Set<Kind> EVERYDAY = EnumSet.of(ASK, CANCEL, CANCEL_FIRST, OPERATOR_CANCELS,
+        static final Set<Kind> EVERYDAY = EnumSet.of(
+                ASK,
+                CANCEL,
+                CANCEL_FIRST,
+                OPERATOR_CANCELS,
                 OTHER_PAYMENT,
                 WEBHOOKS,
                 DELIVER,
@@ -140,7 +144,9 @@ record Move(Kind kind, String how, int which) {
         static final Set<Kind> ROUTINE = EnumSet.of(
                 ASK,
                 ASK_FOR_ALL,
-                ASK_AS_SEEN, CANCEL, CANCEL_FIRST,
+                ASK_AS_SEEN,
+                CANCEL,
+                CANCEL_FIRST,
                 OTHER_PAYMENT,
                 NEXT_SEND,
                 LOOK_UPS,
@@ -156,8 +162,21 @@ record Move(Kind kind, String how, int which) {
                 APPROVE_REQUEST);
 
         /** These are exceptional events or false statements whenever they are possible. */
-        static final Set<Kind> EXCEPTIONAL = EnumSet.of(MISSTATE_CURRENCY, STRANGER_ASKS, RETURN, TAKE_BACK, DASHBOARD, GOODWILL, DISPUTE, VANISH,
-                TRANSFER_ANYWAY, OLD_REFUND, OLD_TRANSFER, MISREGISTER, DISCONNECT, EMPTY_BALANCE);
+        static final Set<Kind> EXCEPTIONAL = EnumSet.of(
+                MISSTATE_CURRENCY,
+                STRANGER_ASKS,
+                RETURN,
+                TAKE_BACK,
+                DASHBOARD,
+                GOODWILL,
+                DISPUTE,
+                VANISH,
+                TRANSFER_ANYWAY,
+                OLD_REFUND,
+                OLD_TRANSFER,
+                MISREGISTER,
+                DISCONNECT,
+                EMPTY_BALANCE);
 
         /** In how many of a hundred scenarios it may occur. */
         final int share;
@@ -182,7 +201,11 @@ record Move(Kind kind, String how, int which) {
             List<String> ways = options();
             String way = ways.get(random.nextInt(ways.size()));
             // Most moves pick the first candidate. A dashboard or desk refund is often for another item.
-            int which = Math.max(0, this == DASHBOARD || this == DESK_REFUND || this == OPERATOR_ASKS ? random.nextInt(4) - 1 : random.nextInt(9) - 6);
+            int which = Math.max(
+                    0,
+                    this == DASHBOARD || this == DESK_REFUND || this == OPERATOR_ASKS
+                            ? random.nextInt(4) - 1
+                            : random.nextInt(9) - 6);
             return new Move(this, favourite != null && ways.contains(favourite) ? favourite : way, which);
         }
     }
@@ -206,7 +229,9 @@ record Move(Kind kind, String how, int which) {
 
     boolean isExceptional() {
         return switch (kind) {
-            case NEXT_SEND -> Set.of("declined", "no_funds", "fails", "pays_less", "pays_more").contains(how);
+            case NEXT_SEND ->
+                Set.of("declined", "no_funds", "fails", "pays_less", "pays_more")
+                        .contains(how);
             case UPLOAD -> !how.equals("true");
             default -> Kind.EXCEPTIONAL.contains(kind);
         };

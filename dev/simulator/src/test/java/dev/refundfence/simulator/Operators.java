@@ -38,7 +38,7 @@ final class Operators {
     private final Desk desk;
     private final Shop shop;
     private final Checker checker;
- private final Violations violations;
+    private final Violations violations;
     private final Workers workers;
     private final Map<Request, OpenPage> openPages = new HashMap<>();
     private final List<Proposed> proposals = new ArrayList<>();
@@ -48,7 +48,7 @@ final class Operators {
         this.desk = desk;
         this.shop = shop;
         this.checker = checker;
- this.violations = violations;
+        this.violations = violations;
         this.workers = workers;
     }
 
@@ -76,13 +76,14 @@ final class Operators {
         }
         request.approved = approve;
         truth.say("An operator " + (approve ? "approves " : "rejects ") + request.key + ".");
- return approve || shop.cancelled(request);
+        return approve || shop.cancelled(request);
     }
 
     /** An operator requests a refund in place of one that has ended unpaid. */
     boolean replace(Move move) {
         shop.listen();
-        Request unpaid = move.pick(truth.requests(request -> request.asker == Asker.SHOP && request.heard.isUnpaid() && request.cents > 0));
+        Request unpaid = move.pick(truth.requests(
+                request -> request.asker == Asker.SHOP && request.heard.isUnpaid() && request.cents > 0));
         return unpaid != null && refundAtDesk(unpaid.item, unpaid.cents);
     }
 
@@ -104,7 +105,8 @@ final class Operators {
     /** The customer has taken a voucher, so an operator stops the refund. */
     boolean cancel(Move move) {
         shop.listen();
-        Request request = move.pick(truth.requests(any -> any.heard == Heard.ACCEPTED && !any.isWithdrawn && !any.isLost));
+        Request request =
+                move.pick(truth.requests(any -> any.heard == Heard.ACCEPTED && !any.isWithdrawn && !any.isLost));
         if (request == null) {
             return false;
         }
@@ -157,7 +159,7 @@ final class Operators {
             case "book" -> book(own, "");
             case "book_mistyped" -> book(own, "x");
             case "book_dashboard" -> own.isEmpty() ? book(unbookedInDashboard(request), "") : null;
-            
+
             default -> new Command(Verb.valueOf(move.how().toUpperCase(Locale.ROOT)));
         };
         if (command == null) {
@@ -218,11 +220,11 @@ final class Operators {
         }
         if (answer instanceof Answer.Applied) {
             requireAllowedAlone(page, command);
- truth.falseStatements.add(page.payment());
- applied(page, command);
- }
- return answer;
- }
+            truth.falseStatements.add(page.payment());
+            applied(page, command);
+        }
+        return answer;
+    }
 
     private void requireAllowedAlone(Page page, Command command) {
         // Every refund in a scenario is larger than the limit for acting alone.
@@ -256,8 +258,9 @@ final class Operators {
     List<Command> corrections(Page page) {
         List<Command> commands = new ArrayList<>();
         for (Listed outflow : page.outflows()) {
-            boolean real =
-                    outflow.isTransfer() || !payoutsOf(page.payment(), outflow).isEmpty() || isDeclaredWithoutId(page, outflow);
+            boolean real = outflow.isTransfer()
+                    || !payoutsOf(page.payment(), outflow).isEmpty()
+                    || isDeclaredWithoutId(page, outflow);
             if (outflow.inDoubt() || (real ? !outflow.isConfirmed() : outflow.counts())) {
                 commands.add(new Command(real ? Verb.CONFIRM : Verb.DISMISS, outflow.reference(), outflow.id()));
             }
@@ -266,10 +269,13 @@ final class Operators {
     }
 
     private boolean isDeclaredWithoutId(Page page, Listed outflow) {
-        return outflow.reference().startsWith("local:") && truth.hasPayout(page.payment(), payout -> payout.isLive()
-                && payout.declaredAt > 0
-                && payout.cents == outflow.cents()
-                && page.outflows().stream().noneMatch(other -> payout.id.equals(other.reference())));
+        return outflow.reference().startsWith("local:")
+                && truth.hasPayout(
+                        page.payment(),
+                        payout -> payout.isLive()
+                                && payout.declaredAt > 0
+                                && payout.cents == outflow.cents()
+                                && page.outflows().stream().noneMatch(other -> payout.id.equals(other.reference())));
     }
 
     /** The live payouts that an outflow stands for. */
@@ -296,13 +302,12 @@ final class Operators {
                         .isEmpty();
             case LOOK_AGAIN -> true;
             case NOTHING_MOVED -> unpaid;
- case ALREADY_PAID -> unpaid && receivedFor(request) > 0;
+            case ALREADY_PAID -> unpaid && receivedFor(request) > 0;
             case SEND_AGAIN, TRANSFER -> unpaid && !unwanted;
             case BOTH_OWED -> !unwanted && !open.foundCovered();
             case CONFIRM, DISMISS, ACCEPT, RECORD_TRANSFER, CLOSE_DISPUTE -> false;
         };
     }
-
 
     /** Whether the item is paid, or another request for it is under way. */
     boolean isItemCovered(Request own) {
@@ -320,7 +325,7 @@ final class Operators {
     Answer submit(Page page, Command command, boolean atOnce, String reason) {
         Request request = page.request();
         Answer answer = desk.decide(page, command);
-        
+
         if (!isTaken(answer)) {
             return answer;
         }
@@ -336,7 +341,7 @@ final class Operators {
             }
         } else {
             requireAllowedAlone(page, command);
- applied(page, command);
+            applied(page, command);
         }
         return answer;
     }
@@ -361,9 +366,9 @@ final class Operators {
             return false;
         }
         proposals.remove(proposed);
- truth.say("A second operator approves that for " + name(proposed.page()) + ".");
- applied(proposed.page(), proposed.command());
- return true;
+        truth.say("A second operator approves that for " + name(proposed.page()) + ".");
+        applied(proposed.page(), proposed.command());
+        return true;
     }
 
     private void applied(Page page, Command command) {
@@ -383,15 +388,15 @@ final class Operators {
             truth.live(payout -> payout.id.equals(command.id())).forEach(truth::tell);
             return;
         }
-        
+
         request.closedByHand |= List.of(Verb.BOOK, Verb.NOTHING_MOVED, Verb.TRANSFER, Verb.ALREADY_PAID)
                 .contains(command.verb());
         if (command.verb() == Verb.NOTHING_MOVED) {
             truth.payouts(own -> own.request == request && own.hasVanished).forEach(own -> own.statusIsTold = true);
         }
         if (command.verb() == Verb.ALREADY_PAID) {
- refundDifference(request);
- }
+            refundDifference(request);
+        }
         for (Payout booked : truth.payouts(payout -> payout.id.equals(command.id()))) {
             booked.request = request;
             truth.tell(booked);
@@ -400,7 +405,12 @@ final class Operators {
 
     /** For example, support has refunded 25 of the 30 that the shop requests. Operators then refund the other 5 at the desk. */
     private void refundDifference(Request request) {
-        long underWay = truth.asked(request.payment(), other -> other != request && other.item == request.item && other.heard == Heard.ACCEPTED && truth.sentFor(other).isEmpty());
+        long underWay = truth.asked(
+                request.payment(),
+                other -> other != request
+                        && other.item == request.item
+                        && other.heard == Heard.ACCEPTED
+                        && truth.sentFor(other).isEmpty());
         long difference = Math.min(request.cents - receivedFor(request) - underWay, desk.refundable(request.payment()));
         if (difference > 0) {
             approveIfAccepted(shop.submitAtDesk(request.item, difference));

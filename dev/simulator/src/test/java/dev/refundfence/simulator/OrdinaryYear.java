@@ -5,9 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * A year of an ordinary shop at one provider, with the mix that docs/how-to/test.md publishes. Each payment is a scenario of its own. Most
@@ -21,7 +19,8 @@ import java.util.stream.Collectors;
 record OrdinaryYear(
         String provider,
         int goodwillEuros,
- int refunds, Map<String, Integer> decisions,
+        int refunds,
+        Map<String, Integer> decisions,
         Map<String, Integer> violations,
         Map<String, Scenario> examples) {
 
@@ -34,7 +33,8 @@ record OrdinaryYear(
         List<Scenario> scenarios = new ArrayList<>(drawn.keySet());
         scenarios.sort((one, other) -> drawn.get(other) - drawn.get(one));
         List<Result> results = Simulator.forEach(scenarios, Simulator::play);
-        var year = new OrdinaryYear(provider, goodwillEuros, mix.refunds, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+        var year = new OrdinaryYear(
+                provider, goodwillEuros, mix.refunds, new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (int i = 0; i < scenarios.size(); i++) {
             year.add(results.get(i), drawn.get(scenarios.get(i)));
         }
@@ -49,15 +49,14 @@ record OrdinaryYear(
         }
     }
 
-
     @Override
     public String toString() {
         int all = decisions.values().stream().mapToInt(Integer::intValue).sum();
         var text = new StringBuilder("%s with goodwill of %d: %d refunds, %.1f decisions per 1,000%n"
                 .formatted(provider, goodwillEuros, refunds, all * 1_000.0 / refunds));
         decisions.forEach((cause, count) -> text.append("  %6.1f %s%n".formatted(count * 1_000.0 / refunds, cause)));
-        violations.forEach(
-                (violation, count) -> text.append("  %4d x %s: %s%n".formatted(count, violation, examples.get(violation))));
+        violations.forEach((violation, count) ->
+                text.append("  %4d x %s: %s%n".formatted(count, violation, examples.get(violation))));
         return text.toString();
     }
 

@@ -1,18 +1,14 @@
 package dev.refundfence.simulator;
 
-import java.util.Collections;
-
-import java.io.StringWriter;
-
-import java.io.PrintWriter;
-
 import dev.refundfence.simulator.Desk.Case;
-import dev.refundfence.simulator.Product.Plan;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Way;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -98,9 +94,17 @@ final class Play implements Workers.Surroundings {
             violations.inAnyTier("an exception: " + e.getClass().getSimpleName(), trace.toString());
         }
         callersListen();
-        Tier tier = Collections.max(truth.paymentsInUse().stream().map(payment -> Tier.of(truth, payment)).toList());
+        Tier tier = Collections.max(truth.paymentsInUse().stream()
+                .map(payment -> Tier.of(truth, payment))
+                .toList());
         return new Result(
-                scenario.with(played), tier, violations.first(), violations.lines(), outcome(), truth.decisions, violations.exemptions());
+                scenario.with(played),
+                tier,
+                violations.first(),
+                violations.lines(),
+                outcome(),
+                truth.decisions,
+                violations.exemptions());
     }
 
     private void playWhile(BooleanSupplier goOn) {
@@ -203,7 +207,6 @@ final class Play implements Workers.Surroundings {
         playWhile(() -> truth.workerIsStalled);
     }
 
-
     @Override
     public boolean sendLeaves(Truth.Request request, String providerPaymentId) {
         return registrar.sendLeaves(request, providerPaymentId);
@@ -252,11 +255,11 @@ final class Play implements Workers.Surroundings {
             closeCases();
         }
         checker.requireOpenRefundsInInbox(desk::inbox);
- closeCases();
- if (shop.repeatRejected()) {
- settle();
- closeCases();
- }
+        closeCases();
+        if (shop.repeatRejected()) {
+            settle();
+            closeCases();
+        }
         if (!violations.endScenario() && uploads.uploadTrueFile()) {
             settle();
             closeDisputes();
@@ -293,7 +296,9 @@ final class Play implements Workers.Surroundings {
                 checker.requireRecorded(payment, product.books(payment));
             }
         }
-        product.audit().forEach(difference -> violations.inAnyTier("the stored sums or cases differ from a recount", difference));
+        product.audit()
+                .forEach(difference ->
+                        violations.inAnyTier("the stored sums or cases differ from a recount", difference));
     }
 
     /** Lets time pass until no refund and no hint has a timer, and no refund waits for its approval. */
@@ -366,7 +371,9 @@ final class Play implements Workers.Surroundings {
     /** The desk's list. It is slow to read, and empty unless a refund or a payment has a case or somebody has proposed something. */
     private List<Case> cases() {
         shop.listen();
-        return workers.plan().cases().isEmpty() && truth.decisions.isEmpty() && truth.interventions.isEmpty() ? List.of() : desk.cases();
+        return workers.plan().cases().isEmpty() && truth.decisions.isEmpty() && truth.interventions.isEmpty()
+                ? List.of()
+                : desk.cases();
     }
 
     /** What happened, in a form that is equal for two products that behave alike. */
@@ -381,5 +388,4 @@ final class Play implements Workers.Surroundings {
         long paid = truth.gone(payout -> payout.way == Way.SENT);
         return refunds + " | paid=" + Truth.euros(paid) + " | " + balances;
     }
-
 }

@@ -1,7 +1,5 @@
 package dev.refundfence.simulator;
 
-import dev.refundfence.engine.types.Requester;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.refundfence.core.Caller;
@@ -41,6 +39,7 @@ import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.engine.recovery.Recovery;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.types.HoldReason;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentQuery;
@@ -81,7 +80,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 /**
@@ -126,15 +124,8 @@ class Product {
      * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a lookup is for a hint, or a payment is disputed
      */
     private record Row(
-            String kind,
-            long id,
-            String payment,
-            String key,
-            Instant at,
-            String reason,
-            String state,
-            boolean flag) {
- static Row of(ResultSet row) throws SQLException {
+            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag) {
+        static Row of(ResultSet row) throws SQLException {
             LocalDateTime at = row.getObject(5, LocalDateTime.class);
             return new Row(
                     row.getString(1),
@@ -190,7 +181,6 @@ class Product {
             return new WaitsFor.Held(HoldReason.APPROVAL).word().equals(waitsFor);
         }
     }
-
 
     /**
      * The lookup of outflow {@code id}, or a read of {@code payment} if that is not null.
@@ -399,7 +389,7 @@ class Product {
         return switch (new Cancellations(transactions).cancel(key(request))) {
             case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
             case CancelAnswer.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
- case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
+            case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
             default -> Cancellation.TOO_LATE;
         };
     }
@@ -489,11 +479,7 @@ class Product {
     Plan plan() {
         if (plannedAsOf != stage.transactions()) {
             plannedAsOf = stage.transactions();
-            plan = new Plan(
-                    new ArrayList<>(),
-                    new ArrayList<>(),
-                    new ArrayList<>(),
-                    new HashSet<>(), new HashMap<>());
+            plan = new Plan(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new HashMap<>());
             stage.observe(PLAN, Row::of).stream()
                     .sorted(Comparator.comparing(Row::id))
                     .forEach(this::addToPlan);
@@ -523,11 +509,11 @@ class Product {
 
     private void addPaymentToPlan(Row row) {
         int payment = payment(row.payment());
-        
+
         if (row.at() != null) {
             plan.lookUps().add(new LookUp(0, row.payment(), row.at(), "awaited".equals(row.state())));
         }
-        
+
         if (row.flag()) {
             plan.disputed().add(payment);
         }

@@ -67,7 +67,6 @@ final class Provider {
 
     private record Arrival(Instant at, Runnable execution) {}
 
-
     private static final Duration EQUAL_REFUNDS_APART = Duration.ofHours(1);
 
     /** Events are dated to the second, and a bank takes longer than that. */
@@ -242,7 +241,7 @@ final class Provider {
         payout.request = request;
         payout.reference = reference;
         payout.refusal = refusal;
-        
+
         String verb = switch (status) {
             case PAID -> "pays";
             case PENDING -> "accepts as pending";
@@ -374,7 +373,7 @@ final class Provider {
     boolean switchLookUps(Move move) {
         boolean before = truth.silent;
         truth.silent = move.how().equals("silent") && !scenario.isAt(ADYEN);
-        
+
         return truth.silent != before && truth.fault("From now on lookups are " + move.how() + ".");
     }
 
@@ -426,7 +425,7 @@ final class Provider {
         payout.hasVanished = true;
         payout.status = Status.FAILED;
         payout.statusIsTold = false;
-        
+
         return truth.fault("Somebody cancels " + payout.id + ", and the provider forgets it.");
     }
 
@@ -444,7 +443,7 @@ final class Provider {
             return false;
         }
         truth.hasFault = true;
-        
+
         Payout paid = failed;
         if (scenario.isAt(ADYEN)) {
             paid = truth.pay(failed.id + AdyenApi.PAID_AFTER_ALL, failed.way, failed.item, failed.cents, Status.FAILED);
@@ -502,9 +501,12 @@ final class Provider {
             return false;
         }
         truth.hasFault = true;
-        
+
         Payout dispute = pay(
-                Way.DISPUTE, truth.item(move.which()), move.cents(), scenario.isAt(MOLLIE) ? Status.PAID : Status.PENDING);
+                Way.DISPUTE,
+                truth.item(move.which()),
+                move.cents(),
+                scenario.isAt(MOLLIE) ? Status.PAID : Status.PENDING);
         return change(
                 dispute, dispute.status, "The customer disputes %s for item %d.".formatted(move.how(), dispute.item));
     }
@@ -566,7 +568,7 @@ final class Provider {
         }
         payout.status = status;
         payout.statusIsTold = false;
-        
+
         truth.say(line);
         if (payout.way == Way.SENT) {
             checker.paid(payout.request);

@@ -213,13 +213,15 @@ final class Registrar {
     /** Returns whether the product has accepted the correction. */
     private boolean correct() {
         Mistake mistake = truth.mistake;
-        boolean isUnused = truth.requests.isEmpty() && truth.payouts.isEmpty() && product.refundable(0).isPresent();
+        boolean isUnused = truth.requests.isEmpty()
+                && truth.payouts.isEmpty()
+                && product.refundable(0).isPresent();
         String refusal = product.correct(new Registration(0, providersId(0), Truth.CAPTURED, List.of()));
         truth.say("The shop corrects the payment" + (refusal == null ? "." : ", and is refused: " + refusal));
         if (refusal != null) {
             if (isUnused) {
- violations.inTiers1And2(0, "the correction of an unused payment is rejected", refusal);
- }
+                violations.inTiers1And2(0, "the correction of an unused payment is rejected", refusal);
+            }
             return false;
         }
         truth.mistake = null;
@@ -256,7 +258,7 @@ final class Registrar {
     /** At the scenario's end the shop says what is true. */
     void catchUp() {
         if (truth.mistake != null && !correct()) {
-            
+
             return;
         }
         for (int payment : truth.paymentsInUse()) {

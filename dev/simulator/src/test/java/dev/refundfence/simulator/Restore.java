@@ -1,7 +1,5 @@
 package dev.refundfence.simulator;
 
-import java.util.stream.IntStream;
-
 import dev.refundfence.simulator.Desk.Command;
 import dev.refundfence.simulator.Desk.Verb;
 import dev.refundfence.simulator.Product.Acceptance;
@@ -12,6 +10,7 @@ import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * One database restore, followed by the steps of docs/how-to/restore.md. Other moves can happen between the steps. The ordinary invariants
@@ -116,7 +115,8 @@ final class Restore {
         registrar.forgetRegistrations();
         truth.isRestored = true;
         truth.paused = true;
-        IntStream.range(0, Truth.PAYMENTS).forEach(payment -> truth.events(payment).add("restore"));
+        IntStream.range(0, Truth.PAYMENTS)
+                .forEach(payment -> truth.events(payment).add("restore"));
         return truth.say("The backup is restored, and recovery mode starts.");
     }
 
@@ -180,10 +180,11 @@ final class Restore {
         } else if (answer == Acceptance.TOO_LARGE || answer == Acceptance.BALANCE_CHANGED) {
             request.isLost = false;
             request.wasTooLarge = true;
-            
+
             request.heard = request.heard == Heard.CANCELLED ? Heard.CANCELLED : Heard.REFUSED;
             if (!truth.sentFor(request).isEmpty()) {
-                violations.inTiers1And2(request.payment(), "a refund that was paid before a restore is refused for good", request.key);
+                violations.inTiers1And2(
+                        request.payment(), "a refund that was paid before a restore is refused for good", request.key);
             }
         }
     }
@@ -229,7 +230,9 @@ final class Restore {
     }
 
     void atEnd() {
-        lostAndWanted().forEach(request -> violations.inTiers1And2(request.payment(), "a lost request never gets a final answer", request.key));
+        lostAndWanted()
+                .forEach(request -> violations.inTiers1And2(
+                        request.payment(), "a lost request never gets a final answer", request.key));
     }
 
     private List<Request> lostAndWanted() {

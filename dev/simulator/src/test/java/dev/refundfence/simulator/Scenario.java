@@ -56,7 +56,6 @@ record Scenario(String provider, List<Move> moves) {
         return isAt(Brand.STRIPE, Brand.PAYPAL, Brand.MOLLIE);
     }
 
-
     /** Every provider here takes partial refunds. */
     ProviderContract contract() {
         if (!isArchetype()) {

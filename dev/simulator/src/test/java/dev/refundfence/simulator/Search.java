@@ -3,10 +3,8 @@ package dev.refundfence.simulator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -34,7 +32,7 @@ final class Search {
                     }
                     Result result = simulator.play(seed);
                     if (result.hasViolation()) {
- System.out.println(seed + " " + result.violation() + ": " + result.scenario());
+                        System.out.println(seed + " " + result.violation() + ": " + result.scenario());
                     }
                     return new Played(seed, result);
                 });
@@ -52,7 +50,9 @@ final class Search {
                 .filter(each -> each.result().hasViolation())
                 .collect(Collectors.groupingBy(each -> each.result().violation(), TreeMap::new, Collectors.toList()));
         byViolation.forEach((violation, scenarios) -> System.out.printf("%6d %s%n", scenarios.size(), violation));
-        return byViolation.isEmpty() ? List.of() : Simulator.forEach(List.copyOf(byViolation.values()), Search::shortest);
+        return byViolation.isEmpty()
+                ? List.of()
+                : Simulator.forEach(List.copyOf(byViolation.values()), Search::shortest);
     }
 
     private static void printCounts(List<Result> results) {
@@ -65,21 +65,25 @@ final class Search {
         }
     }
 
-
     private static long count(List<Result> results, Predicate<Result> which) {
         return results.stream().filter(which).count();
     }
 
     private static String shortest(Simulator simulator, List<Played> scenarios) {
         Played first = scenarios.stream()
-                .min(Comparator.comparing(each -> each.result().scenario().moves().size()))
+                .min(Comparator.comparing(
+                        each -> each.result().scenario().moves().size()))
                 .orElseThrow();
         boolean shrinks = !"false".equals(System.getProperty("simulator.shrink"));
         return "%s, from seed %d:%n  %s%n"
-                .formatted(first.result().violation(), first.seed(), shrinks ? simulator.shrink(first.result()) : first.result());
+                .formatted(
+                        first.result().violation(),
+                        first.seed(),
+                        shrinks ? simulator.shrink(first.result()) : first.result());
     }
 
     private static void printSpeed(long scenarios, long startedNanos) {
-        System.out.printf("%d scenarios, %.1f a second%n", scenarios, scenarios * 1e9 / (System.nanoTime() - startedNanos));
+        System.out.printf(
+                "%d scenarios, %.1f a second%n", scenarios, scenarios * 1e9 / (System.nanoTime() - startedNanos));
     }
 }

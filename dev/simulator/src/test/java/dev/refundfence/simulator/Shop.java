@@ -1,7 +1,5 @@
 package dev.refundfence.simulator;
 
-import java.util.stream.IntStream;
-
 import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.simulator.Product.Acceptance;
@@ -10,6 +8,7 @@ import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The callers. The shop has one live request for each item, and knows only what the product tells it. */
 final class Shop {
@@ -18,7 +17,6 @@ final class Shop {
     private final Product product;
     private final Checker checker;
     private final Registrar registrar;
-    
 
     Shop(Truth truth, Product product, Registrar registrar, Checker checker) {
         this.registrar = registrar;
@@ -40,7 +38,8 @@ final class Shop {
             return false;
         }
         truth.currencyMisstated = true;
-        IntStream.range(0, Truth.PAYMENTS).forEach(payment -> truth.events(payment).add("wrong registration"));
+        IntStream.range(0, Truth.PAYMENTS)
+                .forEach(payment -> truth.events(payment).add("wrong registration"));
         truth.hasUnverifiableRegistration = true;
         return truth.fault("The shop takes the payment's euros for krónur.");
     }
@@ -146,8 +145,10 @@ final class Shop {
     /** Whether a person who reads the payment's page finds that the item is refunded, or that a refund for it is under way. */
     private boolean looksRefunded(int item) {
         listen();
-        return !truth.payouts(payout -> payout.item == item && payout.toldAt > 0 && payout.mayCount()).isEmpty()
-                || !truth.requests(request -> request.item == item && !request.heard.isUnpaid()).isEmpty();
+        return !truth.payouts(payout -> payout.item == item && payout.toldAt > 0 && payout.mayCount())
+                        .isEmpty()
+                || !truth.requests(request -> request.item == item && !request.heard.isUnpaid())
+                        .isEmpty();
     }
 
     private Request newRequest(int item, long cents) {
@@ -170,7 +171,8 @@ final class Shop {
         }
         Request request = truth.request(Asker.STRANGER, truth.item(Truth.STRANGER_ITEM), move.cents());
         truth.falseStatements.add(truth.payment);
-        truth.fault("Another caller registers the payment by its charge id, and requests %s as %s.".formatted(move.how(), request.key));
+        truth.fault("Another caller registers the payment by its charge id, and requests %s as %s."
+                .formatted(move.how(), request.key));
         return submit(request);
     }
 
@@ -210,10 +212,12 @@ final class Shop {
             if (ofItem.getLast() == request && ofItem.stream().allMatch(other -> other.heard.isUnpaid())) {
                 truth.say("The shop repeats " + request.key + ".");
                 submit(request);
- if (request.acceptedAt == 0 && request.mayBeRepeated) {
- checker.rejected(request);
-}
- } } return !rejected.isEmpty();
+                if (request.acceptedAt == 0 && request.mayBeRepeated) {
+                    checker.rejected(request);
+                }
+            }
+        }
+        return !rejected.isEmpty();
     }
 
     boolean submit(Request request) {
@@ -298,7 +302,6 @@ final class Shop {
 
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");
-                
             }
         }
     }

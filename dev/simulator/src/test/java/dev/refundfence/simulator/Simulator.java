@@ -82,7 +82,8 @@ final class Simulator implements AutoCloseable {
     private static List<Move> withAtMost(int exceptionalMoves, List<Move> moves) {
         List<Move> kept = new ArrayList<>();
         for (Move move : moves) {
-            if (!move.isExceptional() || kept.stream().filter(Move::isExceptional).count() < exceptionalMoves) {
+            if (!move.isExceptional()
+                    || kept.stream().filter(Move::isExceptional).count() < exceptionalMoves) {
                 kept.add(move);
             }
         }
@@ -147,7 +148,10 @@ final class Simulator implements AutoCloseable {
             plainer.set(i, new Move(move.kind(), move.kind().options().getFirst(), move.which()));
             smaller.add(scenario.with(plainer));
         }
-        return smaller.stream().filter(other -> !other.equals(scenario)).distinct().toList();
+        return smaller.stream()
+                .filter(other -> !other.equals(scenario))
+                .distinct()
+                .toList();
     }
 
     @Override

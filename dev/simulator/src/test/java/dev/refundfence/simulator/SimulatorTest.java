@@ -37,7 +37,6 @@ class SimulatorTest {
         }
     }
 
-
     @Test
     void dispute_won_before_registration_needs_nobody() {
         try (Simulator simulator = new Simulator(Product::new)) {
@@ -54,7 +53,7 @@ class SimulatorTest {
             Result result = simulator.play(Scenario.parse("mollie,next_send:pending,ask:30,vanish"));
 
             assertThat(result.violation()).isNull();
- assertThat(result.decisions()).containsExactly("outcome_unknown");
+            assertThat(result.decisions()).containsExactly("outcome_unknown");
         }
     }
 
@@ -190,7 +189,8 @@ class SimulatorTest {
         try (Simulator simulator = new Simulator(SimulatorTest::ignoringSeenBalances)) {
             assertThat(simulator
                             .play(Scenario.parse("stripe,ask_as_seen:30,click_again"))
-                            .violation()).isEqualTo("a second click is accepted");
+                            .violation())
+                    .isEqualTo("a second click is accepted");
         }
     }
 

@@ -28,7 +28,7 @@ enum Theme {
     LATE_WEBHOOKS(1, "webhooks:late next_send:pending? ask", "deliver complete return dispute end_dispute"),
     SILENCE(1, "crash? next_send? look_ups:silent? ask look_ups:silent wait", "decide look_ups"),
     PROPOSAL(1, "ask return propose:transfer", "approve ask dashboard dispute"),
- MANUAL_PAYOUT(3, "webhooks? ask return open_page? dashboard? ask? decide:transfer", "decide ask dashboard"),
+    MANUAL_PAYOUT(3, "webhooks? ask return open_page? dashboard? ask? decide:transfer", "decide ask dashboard"),
     DISPUTE(4, "mark? ask? dispute webhooks?", "mark end_dispute reopen ask"),
     TAKEOVER(2, "stall? crash ask", "wait wake look_ups dashboard mark crash"),
     REVIEW(2, "crash? dashboard ask wait next_send crash?", "decide"),

@@ -44,7 +44,8 @@ enum Tier {
 
     /** All that the shop's old system has refunded is one event: the shop has a history. */
     private static String eventAbout(Truth truth, int item) {
-        boolean isHistory = !truth.payouts(payout -> payout.item == item && payout.oldKey != null).isEmpty();
+        boolean isHistory = !truth.payouts(payout -> payout.item == item && payout.oldKey != null)
+                .isEmpty();
         return isHistory ? "history" : "item " + item;
     }
 

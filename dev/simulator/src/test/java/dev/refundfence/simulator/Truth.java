@@ -3,10 +3,8 @@ package dev.refundfence.simulator;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -75,7 +73,6 @@ final class Truth {
     /** Whether anything has gone wrong. Until then, the simulator skips slow steps that would find nothing to do. */
     boolean hasFault;
 
-
     /** Whether the shop has registered the payments in krónur. */
     boolean currencyMisstated;
 
@@ -92,15 +89,14 @@ final class Truth {
     /** Whether the provider answers no lookup. */
     boolean silent;
 
-
     /** The payments whose seller has revoked the shop's access now. */
     final Set<Integer> disconnectedSellers = new HashSet<>();
     /** The payments whose seller has no money now. */
     final Set<Integer> sellersWithoutFunds = new HashSet<>();
 
     boolean workerIsStalled;
- /** Whether a worker has ever stalled or died. Its claim can delay a cancel. */
- boolean hasAbandonedClaim;
+    /** Whether a worker has ever stalled or died. Its claim can delay a cancel. */
+    boolean hasAbandonedClaim;
 
     boolean isRestored;
 
@@ -113,8 +109,6 @@ final class Truth {
 
     private final List<Set<String>> events =
             Stream.<Set<String>>generate(HashSet::new).limit(PAYMENTS).toList();
-
-
 
     record Call(Request request, boolean isCancel) {}
 
@@ -200,22 +194,19 @@ final class Truth {
         boolean inKronur;
         boolean approved;
 
-
         /** Why the provider last refused one of its sends; null if it never did. */
         Provider.Refusal refusal;
 
-
         /** Whether it was refused for good. A repeat gets that refusal again, even after a further capture. */
         boolean wasTooLarge;
- /** Whether its latest rejection was temporary, such as while a report is checked. */
- boolean mayBeRepeated;
+        /** Whether its latest rejection was temporary, such as while a report is checked. */
+        boolean mayBeRepeated;
 
         /** Whether it is an operator's, or above the threshold together with the caller's unapproved refunds. */
         boolean needsApproval;
 
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
-
 
         /** Whether the shop or an operator has cancelled or rejected it, or its batch was cancelled before its first send. */
         boolean isWithdrawn;
@@ -227,13 +218,11 @@ final class Truth {
 
         int sendFaults;
 
-
         /** Whether one of its sends got no answer, or got it only after the worker had stalled. */
         boolean wasUnanswered;
 
         /** The time of its first send; null until then. */
         Instant sentTime;
-
 
         Request(String key, Asker asker, int item, long cents, Instant askedAt) {
             this.key = key;
@@ -247,7 +236,6 @@ final class Truth {
         int payment() {
             return paymentOf(item);
         }
-
 
         boolean awaitsApproval() {
             return acceptedAt > 0 && !approved && needsApproval;
@@ -288,7 +276,6 @@ final class Truth {
         /** Whether it was cancelled while it was pending, and the provider no longer shows it anywhere. */
         boolean hasVanished;
 
-
         /** Why Adyen refused it after receiving it; else null. */
         Provider.Refusal refusal;
 
@@ -306,8 +293,6 @@ final class Truth {
 
         /** Whether the provider has shown the product its present status. */
         boolean statusIsTold;
-
-
 
         /** Whether the product knew of it when operators accepted that its payment has paid too much. */
         boolean wasInAcceptedCase;
@@ -366,9 +351,6 @@ final class Truth {
     BankDebit.State debit(int ofPayment) {
         return ofPayment == 0 ? debit : BankDebit.State.ARRIVED;
     }
-
-
-
 
     static int paymentOf(int item) {
         return item / ITEMS_PER_PAYMENT;
@@ -477,7 +459,6 @@ final class Truth {
         return gone(payout -> payout.payment() == ofPayment && which.test(payout));
     }
 
-
     /** What the customer has or is getting for the item. */
     long paidFor(int item) {
         return gone(payout -> payout.item == item);
@@ -494,14 +475,9 @@ final class Truth {
         }
     }
 
-
-
-
-
     boolean hasPayout(int ofPayment, Predicate<Payout> which) {
         return !payoutsOf(ofPayment, which).isEmpty();
     }
-
 
     /** Adds a line to the scenario. Returns true, so that a move can end with it. */
     boolean say(String line) {

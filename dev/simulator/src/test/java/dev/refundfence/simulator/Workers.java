@@ -5,7 +5,6 @@ import dev.refundfence.simulator.Product.Open;
 import dev.refundfence.simulator.Product.Plan;
 import dev.refundfence.simulator.Provider.Call;
 import dev.refundfence.simulator.Provider.Webhook;
-import dev.refundfence.simulator.Truth.Payout;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
@@ -146,7 +145,7 @@ final class Workers implements Product.Wire {
             return false;
         }
         Request request = truth.request(refund.get().key());
-        
+
         if (!product.work(request, this::reached)) {
             turnedAway.add(refund.get());
         }
@@ -278,7 +277,7 @@ final class Workers implements Product.Wire {
     }
 
     private void reached(String point) {
- truth.hasAbandonedClaim |= point.equals(crashAt) || point.equals(stallAt);
+        truth.hasAbandonedClaim |= point.equals(crashAt) || point.equals(stallAt);
         if (point.equals(crashAt)) {
             crashAt = null;
             throw new WorkerDies();
