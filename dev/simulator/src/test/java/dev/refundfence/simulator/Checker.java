@@ -235,8 +235,9 @@ final class Checker {
 
     /** Without lookups, as at Adyen, only a webhook that counts as proof can report the result. */
     private boolean lacksResult(Payout payout) {
-        boolean isProvenByWebhook = payout.statusIsTold && contract.capabilities().webhookIsProof();
- return payout.status == Status.PENDING || (contract.lookup().ways().isEmpty() && !isProvenByWebhook);
+        boolean isProvenByWebhook =
+                payout.statusIsTold && contract.capabilities().webhookIsProof();
+        return payout.status == Status.PENDING || (contract.lookup().ways().isEmpty() && !isProvenByWebhook);
     }
 
     private boolean isSendable(Request request) {
