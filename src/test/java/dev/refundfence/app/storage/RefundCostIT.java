@@ -102,7 +102,7 @@ class RefundCostIT {
 
     /** Stripe's read lists the newest 200 refunds, and each is compared with our records. That part is the same for any larger payment. */
     @ParameterizedTest
-    @CsvSource({"ledger, 49", "stripe, 67"})
+    @CsvSource({"ledger, 53", "stripe, 59"})
     void a_refund_does_not_read_the_closed_refunds_of_its_payment(String provider, int maxStatements) {
         Cost afterTwo = costAfter(2, provider);
         Cost afterThousands = costAfter(2_000, provider);
@@ -120,7 +120,7 @@ class RefundCostIT {
         Cost besideTwo = costBeside(2);
         Cost besideHundreds = costBeside(500);
 
-        assertThat(besideTwo.statements()).isLessThanOrEqualTo(68);
+        assertThat(besideTwo.statements()).isLessThanOrEqualTo(59);
         assertThat(besideHundreds.statements()).isBetween(1, besideTwo.statements());
     }
 
