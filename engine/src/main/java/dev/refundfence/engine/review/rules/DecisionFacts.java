@@ -9,6 +9,7 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -148,6 +149,15 @@ public record DecisionFacts(
                         .toList(),
                 external.minor(),
                 payout.seenMinor());
+    }
+
+    /** For example, 4.90 for a refund of 34.90 after a dashboard refund of 30.00. Money that was seen was for something else. */
+    private long shortfallMinor() {
+        // The answer already_paid marks all external money as seen.
+        long coveredMinor = refund().state() == RefundState.PAID_ANOTHER_WAY
+                ? externalMoney().minor()
+                : books.duplicateRule().unseenMinor(refund());
+        return Math.clamp(refund().amountMinor() - coveredMinor, 0, refund().amountMinor());
     }
 
     /** Null unless the payment has an outflow with this id. */
@@ -290,6 +300,9 @@ public record DecisionFacts(
                 choices,
                 outflowsOfSubject().stream().map(books::entry).toList(),
                 externalMoneyOfNextPayout(),
+                job != null && books.duplicateRule().isPossibleDuplicate(refund()),
+                job == null ? 0 : shortfallMinor(),
+                job != null && job.canCancel(),
                 otherMoney(),
                 disputed(),
                 disputes.open(),
