@@ -16,6 +16,7 @@ import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.CancelRule;
 import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.RefundHistory;
@@ -175,7 +176,7 @@ final class DecisionFactsReader {
                                 .toList(),
                         job == null ? related.outflowWebhooks(payment) : 0,
                         job == null ? related.disputeLines(payment) : 0),
-                job == null ? null : toRefund(job, related),
+                job == null ? null : toRefund(job, books, related),
                 related.newestProposal(rows, row -> row.getResolution() != Resolution.SEND));
     }
 
@@ -254,13 +255,14 @@ final class DecisionFactsReader {
                 .toList();
     }
 
-    private RefundUnderReview toRefund(RefundHistory history, RelatedRows related) {
+    private RefundUnderReview toRefund(RefundHistory history, PaymentBooks books, RelatedRows related) {
         RefundJobsRecord row = history.row();
         return new RefundUnderReview(
                 row.getId(),
                 row.getAttempt(),
                 Jobs.amount(row),
                 history.isCancelledForOperators(),
+                CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.getId()))),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),
                 row.getSentRequest(),
