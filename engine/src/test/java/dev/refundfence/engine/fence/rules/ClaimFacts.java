@@ -1,8 +1,5 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.types.Requester;
-import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,22 +16,5 @@ public final class ClaimFacts {
             wait = Wait.afterCall(wait, call, hasOpenSend);
         }
         return wait;
-    }
-
-    /** An open refund of a caller. */
-    public static PaymentBooks.Refund unsent(long id, long amountMinor) {
-        return new PaymentBooks.Refund(
-                id,
-                "this",
-                amountMinor,
-                Requester.SHOP,
-                0,
-                RefundState.RUNNING,
-                false,
-                false,
-                null,
-                false,
-                false,
-                null);
     }
 }
