@@ -70,7 +70,7 @@ public final class Blocked {
                 + " WHERE id <> CONNECTION_ID() AND command IN ('Execute', 'Query') AND info LIKE ?"
                 + " AND (info LIKE '%for update%' OR info LIKE 'update %'"
                 + " OR info LIKE '%lock in share mode' OR info LIKE 'insert into %provider_controls%'"
-                + " OR info LIKE 'insert into %daily_totals_alone%')";
+                + " OR info LIKE 'insert into %daily_totals_alone%' OR info LIKE 'insert %operation_keys%')";
         return sql.fetchSingle(waiting, statement).get(0, Long.class) > 0;
     }
 }

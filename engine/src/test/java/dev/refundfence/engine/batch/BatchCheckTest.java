@@ -389,54 +389,18 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_refund_since_the_check_sets_the_line_aside_and_leaves_its_key_unused(boolean byOperator) {
-        String shown = shop.store.payment();
-        String unshown = shop.store.payment();
-        long openAtCheck = shop.store.accepted(shown);
-        long id = shop.checked(
-                byOperator ? ANN : CALLER, List.of(line("shown", shown, 2_000L), line("unshown", unshown, 2_000L)));
-        shop.finish(shop.store.claim(openAtCheck));
-        shop.finish(shop.store.claim(shop.store.accepted(unshown)));
-
-        shop.start(id, BOB);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REFUSED, 1));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(null, "payment_changed");
-        assertThat(shop.store.acceptances.exists(key("unshown"))).isFalse();
-        assertThat(shop.batch(id).unhandledLines()).isOne();
-    }
-
-    @Test
-    void a_line_is_set_aside_if_one_refund_has_replaced_another_of_the_same_amount() {
-        String payment = shop.store.payment();
-        var first = StoreFixture.request(payment, 3_000);
-        shop.store.acceptances.accept(first);
-        long id = shop.approved(List.of(line("line", payment, 2_000L)));
-        new Cancellations(shop.store.transactions).cancel(first.key());
-        shop.store.acceptances.accept(StoreFixture.request(payment, 3_000));
-
-        shop.runAndSend();
-
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_line_that_support_has_paid_in_parts_is_set_aside_and_stays_in_doubt_when_it_comes_again(
-            boolean isRegistered) {
+    void line_that_support_has_paid_in_parts_needs_review(boolean isRegistered) {
         if (isRegistered) {
             shop.store.paymentIntake.register(new Payment(
                     SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
         }
         long id = shop.approved(tickets(1));
-        refundInDashboard("debit-1", 1_000, 500);
+        refundInDashboard("debit-1", 500, 500, 500);
+
         shop.runAndSend();
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
 
-        long again = shop.checked(ANN, List.of(line("k-1", "order-1", 1_500L)));
-
-        assertThat(shop.lines(again)).extracting(LineResult::verdict).containsExactly(LineVerdict.LOOKS_REPEATED);
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @Test

@@ -387,6 +387,30 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
     }
 
+    @Test
+    void line_with_a_tombstone_is_not_paid() {
+        long id = shop.approved(tickets(2));
+        shop.store.cancels.cancel(BatchFixture.key("k-1"));
+
+        shop.runAndSend();
+
+        assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(0L, 1L);
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+    }
+
+    @Test
+    void operator_cancels_one_line() {
+        long id = shop.approved(tickets(2));
+        shop.runWithoutSends();
+
+        shop.store.cancels.cancelAsOperator(BatchFixture.key("k-1"), "ann");
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+    }
+
     private void declineNext(ProviderOutcome.Declined refusal) {
         shop.provider.answersNext(send -> new ProviderGateway.ProviderResult(refusal, new Reply("400", null, "{}")));
     }

@@ -75,21 +75,48 @@ class RepeatedLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_confirmed_line_needs_no_review_and_opens_no_case_for_what_has_left_since_its_first_upload(
-            boolean byOperator) {
+    void confirmed_line_has_seen_its_preview(boolean byOperator) {
         String payment = shop.store.payment();
-        long first = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
-        shop.start(first, BOB);
         refundInDashboard(payment, "part", 2_000);
+        long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+
+        shop.confirm(id, byOperator ? BOB : CALLER);
         shop.runAndSend();
 
-        long again = shop.checkedAgain(first, byOperator ? ANN : CALLER);
-        assertThat(shop.lines(again)).extracting(LineResult::code).containsExactly("may_be_paid");
-        shop.confirm(again, byOperator ? BOB : CALLER);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
         assertThat(books(payment).cases()).isEmpty();
+    }
+
+    @Test
+    void line_for_all_has_seen_its_preview() {
+        String payment = shop.store.payment();
+        refundInDashboard(payment, "part", 6_000);
+        long id = shop.approved(List.of(line("rest", payment, null)));
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+        assertThat(books(payment).cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refund_between_preview_and_start_stops_the_line(boolean byShop) {
+        String payment = shop.store.payment();
+        long id = shop.checked(ANN, List.of(line("a", payment, 1_500L)));
+        if (byShop) {
+            shop.store.accepted(payment);
+            shop.runAndSend();
+        } else {
+            refundInDashboard(payment, "by-support", 1_500);
+        }
+
+        shop.confirm(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
+        assertThat(shop.payouts("a")).isZero();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.batch;
 
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -101,10 +103,10 @@ class UnpaidLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"paid_another_way", "rejected"})
-    void a_refund_that_operators_have_settled_has_no_successor(String code) {
+    @CsvSource({"paid_another_way, already_paid", "cancelled, rejected"})
+    void a_refund_that_operators_have_settled_has_no_successor(String state, String code) {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
-        shop.store.asOwner("UPDATE refund_jobs SET failure_code = '" + code + "' WHERE operation_key = 'k-1'");
+        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code + "' WHERE operation_key = 'k-1'");
 
         assertThat(shop.lines(shop.checkedAgain(id, ANN)))
                 .extracting(LineResult::key)

@@ -116,11 +116,33 @@ class CancellationsTest {
     }
 
     @Test
-    void refund_of_another_caller_is_not_found() {
+    void cancel_by_another_caller_leaves_the_refund_alone() {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
-        assertThat(store.cancels.cancel(foreign)).isEqualTo(new NotFound());
+
+        assertThat(store.cancels.cancel(foreign)).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void operator_cancels_a_held_refund_of_the_shop() {
+        String payment = store.payment();
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
+        long job = store.accepted(payment);
+
+        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(Cancelled.class);
+
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
+        assertThat(store.claim(job).result()).isEqualTo(CLOSED);
+        assertThat(store.rows.events(job)).endsWith("refund.cancelled");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
+    }
+
+    @Test
+    void operator_cannot_cancel_after_an_unanswered_send() {
+        long job = store.inReview().jobId();
+
+        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadyBegun.class);
     }
 
     @RepeatedTest(5)

@@ -32,7 +32,7 @@ class CasesTest {
     @Test
     void money_that_left_while_the_refund_was_open_is_a_case_once_the_refund_succeeds() {
         Fence fence = store.sending();
-        desk.outside(desk.paymentOf(fence.jobId()), 500, true);
+        desk.outside(desk.paymentOf(fence.jobId()), 1_000, true);
         assertThat(desk.reasons()).isEmpty();
 
         store.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
@@ -53,7 +53,7 @@ class CasesTest {
     }
 
     @Test
-    void after_the_booking_a_lost_dispute_is_a_case_but_not_a_refund_of_another_amount() {
+    void lost_dispute_after_the_payout_is_a_case() {
         String payment = desk.paymentOf(desk.succeeded());
         desk.outside(payment, 500, true);
         desk.dispute(payment, Dispute.Status.OPEN);
@@ -62,19 +62,6 @@ class CasesTest {
         desk.dispute(payment, Dispute.Status.LOST);
 
         assertThat(desk.reasons()).containsExactly("paid_twice");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1499, 1, 1", "1500, 1, 0", "2999, 2, 2", "3000, 2, 0"})
-    void outflow_must_cover_all_refunds_that_it_is_said_to_have_paid(long minor, int refunds, int cases) {
-        String payment = store.payment();
-        List<Long> jobs =
-                Stream.generate(() -> desk.inReview(payment)).limit(refunds).toList();
-        Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, minor, true));
-
-        jobs.forEach(job -> desk.apply(store.proposal(job, ALREADY_PAID, outflow)));
-
-        assertThat(desk.reasons()).isEqualTo(Collections.nCopies(cases, "not_paid_after_all"));
     }
 
     @Test

@@ -64,9 +64,9 @@ class ChoicesTest {
         old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved* paid_another_way*
         paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
         confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
-        suspect           | look_up_again send_again:MAY_BE_PAID already_paid* both_owed* confirm_succeeded* \
+        external          | look_up_again send_again* already_paid* both_owed* confirm_succeeded* \
         confirm_nothing_moved* paid_another_way:MAY_BE_PAID
-        hinted suspect    | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way:MAY_BE_PAID
+        hinted external   | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* paid_another_way:MAY_BE_PAID
         later refund      | look_up_again send_again* both_owed* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:MAY_BE_PAID
         disputed          | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
@@ -78,7 +78,7 @@ class ChoicesTest {
         failed            | paid_another_way*
         returned          | paid_another_way*
         failed but paid   | confirm_succeeded* paid_another_way:OUTFLOW_COUNTS
-        failed, suspect   | already_paid* both_owed* paid_another_way:MAY_BE_PAID
+        failed, external  | already_paid* both_owed* paid_another_way:MAY_BE_PAID
         payment           | record_transfer move_payment*
         payment, hint     | confirm_outflow dismiss_outflow record_transfer move_payment*
         payment, exceeded | dismiss_outflow accept_difference* record_transfer move_payment*
@@ -143,7 +143,7 @@ class ChoicesTest {
                                 .findFirst()
                                 .orElse("typed-" + UUID.randomUUID()),
                         null);
-            case ALREADY_PAID, CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
+            case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 ProposalDetails.ofOutflow(shown.isEmpty() ? 0 : shown.getFirst().id());
             case ACCEPT_DIFFERENCE ->
                 ProposalDetails.ofCase(
@@ -181,8 +181,8 @@ class ChoicesTest {
             case "flag cleared" -> after(desk.inReview(), job -> disputeWithoutFlag(desk.paymentOf(job)));
             case "old key" -> after(desk.inReview(), job -> store.rows.sendsWereBegun(job, "23 HOUR"));
             case "paid" -> desk.paidInReview(1_500);
-            case "suspect" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, true));
-            case "hinted suspect" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, false));
+            case "external" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, true));
+            case "hinted external" -> after(desk.inReview(), job -> desk.outside(desk.paymentOf(job), 1_500, false));
             case "later refund" -> after(desk.inReview(), job -> store.accepted(desk.paymentOf(job)));
             case "disputed" -> after(desk.inReview(), job -> store.rows.dispute(desk.paymentOf(job)));
             case "transfer proposed" ->
@@ -193,7 +193,7 @@ class ChoicesTest {
             case "returned" -> store.returned(desk.succeeded());
             case "failed but paid" ->
                 after(desk.failed(), job -> store.evidenceArrived(job, new Succeeded("pr-" + job), true));
-            case "failed, suspect" -> after(desk.failed(), job -> desk.outside(desk.paymentOf(job), 900, true));
+            case "failed, external" -> after(desk.failed(), job -> desk.outside(desk.paymentOf(job), 900, true));
             default -> throw new IllegalArgumentException(scene);
         };
     }

@@ -24,7 +24,7 @@ class DoubtfulDebtTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
-    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "CAPTURED_LESS, true", "INSUFFICIENT_BALANCE, false"})
+    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true",  "INSUFFICIENT_BALANCE, false"})
     void no_transfer_is_offered_but_the_refund_can_be_ended(ReviewReason reason, boolean isDoubtful) {
         var refused = store.refused();
         store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));
@@ -38,7 +38,7 @@ class DoubtfulDebtTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DECLINED_AFTER_UNKNOWN", "DATA_LOSS", "PROVIDER_UNREACHABLE"})
+    @CsvSource({"OUTCOME_UNKNOWN", "DATA_LOSS", "FIX_AND_RESEND"})
     void an_unclear_refusal_stops_a_transfer_in_a_review_for_another_reason(ReviewReason reason) {
         var sender = store.sending();
         store.answered(sender, NextAction.SEND, new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false));

@@ -184,7 +184,7 @@ class ResolutionsTest {
     }
 
     /** A refund whose first send was stopped by a refund of the same amount that was made at the provider. */
-    private long stoppedBySuspect() {
+    private long possibleDuplicate() {
         long job = store.accepted();
         desk.outside(desk.paymentOf(job), 1_500, true);
         assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
@@ -202,41 +202,19 @@ class ResolutionsTest {
     }
 
     @Test
-    void both_owed_lets_the_send_pass() {
-        long job = stoppedBySuspect();
-
-        desk.apply(desk.proposal(job, BOTH_OWED));
-
-        assertThat(send(job)).isInstanceOf(BeginAnswer.Begun.class);
-    }
-
-    @Test
-    void both_owed_does_not_cover_a_later_suspect() {
-        long job = stoppedBySuspect();
-        desk.apply(desk.proposal(job, BOTH_OWED));
-
-        long later = desk.outside(desk.paymentOf(job), 1_500, true);
-
-        assertThat(send(job)).isInstanceOf(BeginAnswer.Refused.class);
-        assertThat(store.standing(job).external().outflows())
-                .extracting(PaymentBooks.OutflowEntry::id)
-                .containsExactly(later);
-    }
-
-    @Test
-    void already_paid_ends_the_refund_without_new_money_and_is_a_case_if_that_money_comes_back() {
-        long job = stoppedBySuspect();
+    void already_paid_can_be_undone_after_its_money_is_dismissed() {
+        long job = possibleDuplicate();
         String payment = desk.paymentOf(job);
-        Details suspect = ProposalDetails.ofOutflow(
+        Details external = ProposalDetails.ofOutflow(
                 store.standing(job).external().outflows().getFirst().id());
 
-        desk.apply(store.proposal(job, ALREADY_PAID, suspect));
+        desk.apply(desk.proposal(job, ALREADY_PAID));
 
-        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("paid_another_way");
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("already_paid");
         assertThat(desk.refundable(payment)).isEqualTo(8_500);
         assertThat(desk.reasons()).isEmpty();
 
-        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, suspect));
+        desk.apply(desk.proposal(payment, DISMISS_OUTFLOW, external));
         assertThat(desk.reasons()).containsExactly("not_paid_after_all");
 
         desk.apply(desk.proposal(job, CONFIRM_NOTHING_MOVED));
@@ -245,19 +223,18 @@ class ResolutionsTest {
     }
 
     @Test
-    void already_paid_must_name_a_confirmed_suspect_of_this_refund() {
-        long job = stoppedBySuspect();
+    void already_paid_needs_confirmed_money() {
+        long job = desk.failed();
+        desk.outside(desk.paymentOf(job), 1_500, false);
 
-        assertThat(List.of(desk.outside(desk.paymentOf(job), 1_500, false), desk.outside(store.payment(), 1_500, true)))
-                .map(id -> obstacle(desk.propose(store.proposal(job, ALREADY_PAID, ProposalDetails.ofOutflow(id)))))
-                .containsOnly(Obstacle.NOT_APPLICABLE);
+        assertThat(obstacle(desk.propose(desk.proposal(job, ALREADY_PAID)))).isEqualTo(Obstacle.NOT_APPLICABLE);
     }
 
     @ParameterizedTest
     @CsvSource({
         "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
         "SEND_AGAIN, pr-1, send_again does not take provider_refund_id",
-        "ALREADY_PAID, , already_paid needs outflow",
+        
         "RECORD_TRANSFER, , resolution: record_transfer is about a payment"
     })
     void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {

@@ -154,7 +154,7 @@ class ReviewsTest {
         long job = desk.failed();
         String payment = desk.paymentOf(job);
         Details outflow = ProposalDetails.ofOutflow(desk.outside(payment, 1_500, true));
-        long ofRefund = desk.waiting(store.proposal(job, ALREADY_PAID, outflow));
+        long ofRefund = desk.waiting(desk.proposal(job, ALREADY_PAID));
         long ofPayment = desk.waiting(desk.proposal(payment, DISMISS_OUTFLOW, outflow));
         assertThat(desk.listed())
                 .extracting(OpenReview::id, OpenReview::reason, OpenReview::awaitingApproval)

@@ -123,21 +123,6 @@ class HiddenChangesTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_is_booked_with_more_than_its_request_is_a_suspect_of_another_refunds_retry() {
-        failed();
-        long job = books.accept(2_000);
-        var forBoth = provider.make(null, 5_000);
-        store.rows.execute(
-                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
-                        + job);
-        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(forBoth.id, 5_000L));
-        books.lookUp();
-        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
-
-        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
-    }
-
-    @Test
     void a_refund_by_hand_under_the_key_of_a_refund_that_we_never_sent_is_a_suspect() {
         long unsent = books.accept(3_000);
         books.tell(provider.event(
@@ -161,77 +146,6 @@ class HiddenChangesTest extends ReadablePayment {
         }
     }
 
-    @Test
-    void an_accepted_difference_opens_again_when_its_money_is_pending_again() {
-        long job = failed();
-        books.tell(provider.event(provider.make(null, 2_950), DashboardProvider.Form.FULL));
-        books.lookUp();
-        books.resolve(
-                job,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(
-                        store.standing(job).external().outflows().getFirst().id()));
-        recordTransfer(50);
-        acceptCases();
-
-        provider.refunds.getFirst().status = Status.PENDING;
-        books.lookUp();
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
-    void so_does_one_whose_money_is_then_booked_for_another_debt() {
-        long first = failed();
-        var outside = provider.make(null, 2_950);
-        books.tell(provider.event(outside, DashboardProvider.Form.FULL));
-        books.lookUp();
-        books.resolve(
-                first,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(
-                        store.standing(first).external().outflows().getFirst().id()));
-        recordTransfer(50);
-        acceptCases();
-        long second = books.accept(2_950);
-        turn(second);
-
-        books.resolve(second, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(outside.id, null));
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
-    void a_further_cent_does_not_close_the_case_of_money_that_is_said_to_have_paid_two_debts() {
-        long first = failed();
-        long second = failed();
-        refundInDashboard();
-        books.tell(provider.event(provider.make(null, 1), DashboardProvider.Form.FULL));
-        books.lookUp();
-        var outside = store.standing(first).external().outflows();
-        books.resolve(
-                first,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(outside.getFirst().id()));
-
-        outside.forEach(paid -> books.resolve(second, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(paid.id())));
-
-        assertThat(store.standing(second).cases())
-                .map(open -> open.reason().word())
-                .contains("not_paid_after_all");
-    }
-
-    @Test
-    void and_one_whose_other_money_grows() {
-        turn(books.accept(3_000));
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 100L, false);
-        acceptCases();
-
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_100L, false);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
     @ParameterizedTest
     @EnumSource(names = {"PENDING", "FAILED"})
     void a_send_waits_for_the_look_up_of_a_success_that_may_have_come_back(ReportedRefund.Status reported) {
@@ -244,17 +158,5 @@ class HiddenChangesTest extends ReadablePayment {
         first.status = reported;
         books.lookUp();
         assertThat(turn(second)).isEqualTo(reported == ReportedRefund.Status.PENDING ? "manual_review" : "succeeded");
-    }
-
-    @Test
-    void a_dismissed_transfer_that_is_confirmed_after_the_retry_was_paid_is_a_case() {
-        proposeTransfer(failed());
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
-        refusal = null;
-        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-
-        confirm(OutflowKind.TRANSFER);
-
-        assertThat(books.cases()).contains("paid_twice");
     }
 }

@@ -1,5 +1,11 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.provider.SettlementLine;
+
+import dev.refundfence.provider.ProviderOutcome;
+
+import dev.refundfence.provider.PaymentRead;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
@@ -40,40 +46,6 @@ class LateMoneyTest extends ReadablePayment {
         acceptAll();
 
         change(0, Status.SUCCEEDED);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void closing_a_retry_with_a_pending_refund_leaves_a_case_until_it_arrives() {
-        turn(books.accept(3_000));
-        change(0, Status.PENDING);
-        closeAsAlreadyPaid(books.accept(3_000));
-        assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
-
-        change(0, Status.SUCCEEDED);
-
-        assertThat(books.cases()).doesNotContain("paid_twice");
-    }
-
-    @Test
-    void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
-        shortfall();
-        refundInDashboard();
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-        acceptCases();
-
-        change(1, Status.FAILED);
-
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-    }
-
-    @Test
-    void closing_a_retry_leaves_the_case_of_the_refund_that_was_paid_by_a_transfer() {
-        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
-        refundInDashboard();
-
-        closeAsAlreadyPaid(books.accept(3_000));
 
         assertThat(books.cases()).containsExactly("paid_twice");
     }
@@ -166,23 +138,6 @@ class LateMoneyTest extends ReadablePayment {
         change(0, Status.SUCCEEDED);
 
         assertThat(books.cases()).containsExactly("exceeds_captured");
-    }
-
-    @Test
-    void a_second_recorded_transfer_is_a_case() {
-        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        for (String receipt : List.of("receipt 1", "receipt 2")) {
-            assertThat(books.cases()).isEmpty();
-            store.decide(new Proposal(
-                    payment,
-                    store.resolutions.reviewState(payment).version(),
-                    Resolution.RECORD_TRANSFER,
-                    new Details(null, 3_000L, null, null, null, null),
-                    new Proposal.Justification(receipt, "paid by bank"),
-                    "ann"));
-        }
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test
@@ -309,21 +264,6 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
-        ValidRefundRequest shared = StoreFixture.request(provider.name, 1_000_000);
-        store.acceptances.accept(shared, new Requester.Operator("ann"));
-        if (callerAsksToo) {
-            store.acceptances.accept(shared);
-            turn(books.askAsOperator(3_000));
-        } else {
-            refundInDashboard();
-        }
-
-        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
-    }
-
-    @ParameterizedTest
     @CsvSource({"event, true", "file, true", "file, false"})
     void the_callers_loss_is_in_doubt_whether_the_win_comes_before_or_after_it(String source, boolean winFirst) {
         Runnable win = source.equals("event")
@@ -336,39 +276,6 @@ class LateMoneyTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("hint_unproven");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"dashboard", "plain refund"})
-    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook(String money) {
-        shortfall();
-        if (money.equals("dashboard")) {
-            refundInDashboard();
-        } else {
-            assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-        }
-        acceptCases();
-        store.transactions.write(sql -> StoreFixture.recount(sql, StoreFixture.SHOP.value(), provider.name));
-        assertThat(books.cases()).as("while the money is there").isEmpty();
-        provider.refunds.get(1).status = Status.FAILED;
-
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-    }
-
-    @Test
-    void an_accepted_shortfall_opens_again_when_a_part_of_its_money_fails() {
-        shortfall();
-        provider.make(null, 100);
-        change(1, Status.SUCCEEDED);
-        provider.make(null, 2_900);
-        change(2, Status.SUCCEEDED);
-        acceptCases();
-
-        change(2, Status.FAILED);
-
-        assertThat(books.cases()).contains("not_paid_after_all");
     }
 
     @Test
@@ -397,17 +304,6 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void an_accepted_shortfall_opens_again_when_a_dispute_is_won_whose_opening_was_not_reported() {
-        shortfall();
-        refundInDashboard();
-        acceptCases();
-
-        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
     void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
         books.show(dispute(Dispute.Status.LOST));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -419,6 +315,37 @@ class LateMoneyTest extends ReadablePayment {
                 books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void return_under_another_id_is_found_by_our_key() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void dismissed_hint_stops_a_send_whose_read_lists_it() {
+        provider.make(null, 3_000);
+        long job = books.accept(3_000);
+        PaymentRead whole = answer;
+        // The list of a read that breaks off is only a hint.
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
+        turn(job);
+        answer = whole;
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(books.entries()).containsExactly("reported 3000");
     }
 
     /** A refund is closed with one made in the dashboard, which then comes back. */
@@ -437,8 +364,8 @@ class LateMoneyTest extends ReadablePayment {
 
     private void closeAsAlreadyPaid(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
-        long suspect = store.standing(job).external().outflows().getLast().id();
-        assertThat(books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)))
+        
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.NONE))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
     }
 

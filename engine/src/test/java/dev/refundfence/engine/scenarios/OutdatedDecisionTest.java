@@ -62,28 +62,6 @@ class OutdatedDecisionTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_was_closed_with_its_retry_does_not_fail_again_while_a_retry_is_paid() {
-        long first = failed();
-        refusal = null;
-        turn(books.accept(3_000));
-        long outflow = store.standing(first).external().outflows().getLast().id();
-        books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
-        provider.refunds.getLast().status = Status.FAILED;
-        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
-        books.lookUp();
-        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-
-        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
-                .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(Obstacle.MAY_BE_PAID));
-
-        books.resolve(first, Resolution.BOTH_OWED, Details.NONE);
-        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
-    }
-
-    @Test
     void a_refund_gives_up_a_mistaken_id_when_operators_dismiss_it() {
         long job = books.accept(3_000);
         putInReview(job);

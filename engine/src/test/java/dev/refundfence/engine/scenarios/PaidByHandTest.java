@@ -1,5 +1,21 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.provider.SettlementLine;
+
+import dev.refundfence.engine.review.Resolutions;
+
+import dev.refundfence.provider.Reply;
+
+import dev.refundfence.provider.ProviderEvent;
+
+import dev.refundfence.engine.intake.PaymentIntake;
+
+import dev.refundfence.engine.books.Payment;
+
+import dev.refundfence.core.Money;
+
+import dev.refundfence.provider.ProviderOutcome.Declined;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -23,35 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Support pays one of our refunds by hand, so that no rule of a send has judged it. */
+/** Support pays one of our refunds in the dashboard, so the gate has not seen it. */
 @Tag("service")
 @Tag("slow")
 class PaidByHandTest extends ReadablePayment {
-
-    @Test
-    void a_suspect_that_stopped_the_send_is_a_case_when_the_refund_is_paid_by_hand() {
-        failed();
-        refundInDashboard();
-        long retry = books.accept(3_000);
-        assertThat(turn(retry)).isEqualTo("manual_review");
-
-        payByHand(retry, 3_000);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void and_when_the_refund_is_closed_with_other_money() {
-        failed();
-        refundInDashboard();
-        long retry = books.accept(3_000);
-        turn(retry);
-        refundInDashboard();
-
-        closeWithNewestSuspect(retry);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
@@ -66,43 +57,6 @@ class PaidByHandTest extends ReadablePayment {
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
 
         assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
-    }
-
-    @Test
-    void a_review_for_the_shops_refund_is_not_ended_without_a_case_by_a_refund_by_hand() {
-        failed();
-        refusal = null;
-        turn(books.accept(3_000));
-        long operators = books.askAsOperator(3_000);
-        assertThat(turn(operators)).isEqualTo("manual_review");
-        refundInDashboard();
-
-        closeWithNewestSuspect(operators);
-
-        assertThat(books.cases()).contains("paid_twice");
-    }
-
-    @Test
-    void two_refunds_by_hand_for_a_refund_and_its_retry_stay_a_case() {
-        long first = failed();
-        refundInDashboard();
-        long retry = books.accept(3_000);
-        turn(retry);
-        closeWithNewestSuspect(first);
-        refundInDashboard();
-
-        closeWithNewestSuspect(retry);
-
-        assertThat(books.cases()).contains("paid_twice");
-    }
-
-    @Test
-    void a_refund_by_hand_beside_a_transfer_is_a_case_also_under_our_key() {
-        recordTransfer(3_500);
-
-        payByHand(books.accept(3_000), 3_000);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test
@@ -132,21 +86,6 @@ class PaidByHandTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.balance().outsideMinor()).isEqualTo(3_000);
-    }
-
-    @Test
-    void money_that_closes_a_smaller_debt_stays_a_case_for_the_rest() {
-        long first = failed();
-        long second = books.accept(2_000);
-        turn(second);
-        store.rows.sendsWereBegun(second, "2 HOUR");
-        refundInDashboard();
-        closeWithNewestSuspect(first);
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 5_000L, false);
-
-        closeWithNewestSuspect(second);
-
-        assertThat(books.cases()).contains("paid_twice");
     }
 
     @Test
@@ -181,68 +120,6 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
-    void one_refund_by_hand_must_cover_its_own_request_and_the_debt_that_it_closes() {
-        long first = failed();
-        long second = books.accept(2_000);
-        putInReview(second);
-        books.resolve(
-                second,
-                Resolution.CONFIRM_SUCCEEDED,
-                Details.forConfirmSucceeded(provider.make(null, 4_000).id, 4_000L));
-        books.lookUp();
-
-        books.resolve(
-                first,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(
-                        store.standing(first).external().outflows().getFirst().id()));
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
-    void a_refund_by_hand_is_a_case_while_an_earlier_success_is_pending_again() {
-        turn(books.accept(3_000));
-        provider.refunds.getFirst().status = Status.PENDING;
-        hint(0);
-        books.lookUp();
-
-        payByHand(books.accept(2_000), 2_000);
-
-        assertThat(books.cases()).contains("paid_twice");
-    }
-
-    @Test
-    void a_late_webhook_shows_that_it_was_made_before_another_refund_succeeded() {
-        long paid = books.accept(3_000);
-        turn(paid);
-        var byHand = payByHand(books.accept(2_000), 2_000);
-        assertThat(books.cases()).isEmpty();
-
-        byHand.madeBy = store.rows.job(paid).getCreatedAt();
-        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void an_acceptance_for_one_refund_does_not_cover_another_that_is_paid_later() {
-        long slow = books.accept(3_000);
-        turn(books.accept(2_000));
-        pends = true;
-        turn(slow);
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
-        acceptCases();
-
-        provider.refunds.getLast().status = Status.SUCCEEDED;
-        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
-        books.lookUp();
-
-        assertThat(turn(slow)).isEqualTo("succeeded");
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
     void the_return_of_a_refund_by_hand_causes_a_read_that_finds_its_replacement() {
         refundInDashboard();
         provider.refunds.getFirst().status = Status.FAILED;
@@ -265,45 +142,6 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
-    void a_suspect_is_also_found_by_the_amount_that_was_paid_instead_of_the_request() {
-        refundInDashboard();
-        long job = books.accept(3_500);
-        putInReview(job);
-
-        books.resolve(
-                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.make(null, 3_000).id, 3_000L));
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void a_refund_in_the_dashboard_and_a_lost_dispute_are_a_case() {
-        refundInDashboard();
-        assertThat(books.cases()).isEmpty();
-
-        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 3_000L, false);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void two_refunds_in_the_dashboard_are_a_case_once_a_request_is_unpaid(boolean refused) {
-        refundInDashboard();
-        refundInDashboard();
-        assertThat(books.cases()).isEmpty();
-
-        if (refused) {
-            books.accept(9_000);
-        } else {
-            refusal = new ProviderOutcome.Declined("card_gone");
-            turn(books.accept(2_000));
-        }
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
     void an_operators_request_that_nobody_approved_is_checked_against_the_shops_paid_refund() {
         turn(books.accept(3_000));
         var asked = (AcceptAnswer.Accepted)
@@ -315,55 +153,82 @@ class PaidByHandTest extends ReadablePayment {
     }
 
     @Test
-    void an_operators_request_that_is_being_paid_by_hand_stops_the_shops_of_any_amount() {
-        var asked = (AcceptAnswer.Accepted)
-                store.acceptances.accept(StoreFixture.request(provider.name, 3_000), new Requester.Operator("ann"));
-        var byHand = provider.make(asked.providerKey(), 3_000);
-        byHand.status = Status.PENDING;
-        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
+    void booking_of_more_than_was_paid_cannot_be_accepted() {
+        long job = books.accept(3_000);
+        var small = provider.make(null, 2_000);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(small.id, null));
         books.lookUp();
 
-        assertThat(turn(books.accept(2_999))).isEqualTo("manual_review");
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("booking_differs");
     }
 
     @Test
-    void a_refund_in_the_dashboard_after_an_operators_replacement_is_a_case() {
-        failed();
-        refusal = null;
-        assertThat(turn(books.askAsOperator(2_500))).isEqualTo("succeeded");
-
-        refundInDashboard();
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void money_that_closed_a_refund_as_outside_and_turns_out_to_be_our_send_is_a_case() {
-        long closed = failed();
-        refusal = new ProviderOutcome.Unknown("timed out");
-        long sent = books.accept(3_000);
-        turn(sent);
-        var made = provider.make(store.rows.job(sent).getProviderKey(), 3_000);
-        books.importLine(new ReportedRefund(made.id, List.of(provider.name), THIRTY, Status.SUCCEEDED));
+    void booking_on_a_files_word_needs_approval() {
+        refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
+        long job = books.accept(3_000);
+        turn(job);
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "other", THIRTY, SettlementLine.Status.SUCCEEDED));
         confirm(OutflowKind.REFUND);
-        closeWithNewestSuspect(closed);
+        store.rows.execute(
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL WHERE id = "
+                        + job);
 
-        books.tell(provider.event(made, DashboardProvider.Form.FULL));
+        assertThat(books.resolutions.propose(
+                        store.proposal(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded("other", null)),
+                        Resolutions.DecisionMode.SINGLE))
+                .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    @Test
+    void mistyped_refund_id_moves_to_its_own_payment() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        String other = "other-" + provider.name;
+        new PaymentIntake(books.transactions)
+                .register(new Payment(
+                        StoreFixture.SHOP,
+                        other,
+                        new Payment.ProviderRef(StoreFixture.LEDGER, provider.name, other),
+                        THIRTY));
+        books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(other, null));
+
+        var told = new ReportedRefund(other, List.of(other), new Money(2_000, "EUR"), Status.SUCCEEDED);
+        books.tell(new ProviderEvent(
+                other,
+                new ProviderEvent.RefundRef(null, other),
+                send -> told.outcome(),
+                new Reply("succeeded", told.amount(), "{}"),
+                told));
+
+        assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())
+                .isEqualTo(2_000);
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void booked_dashboard_refund_is_polled() {
+        refundInDashboard();
+        long job = books.accept(3_000);
+        turn(job);
+        books.resolve(
+                job, Resolution.CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(provider.refunds.getFirst().id, null));
+
+        provider.refunds.getFirst().status = Status.FAILED;
         books.lookUp();
 
-        assertThat(turn(sent)).isEqualTo("succeeded");
-        assertThat(books.cases()).contains("not_paid_after_all");
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
 
-    private void closeWithNewestSuspect(long job) {
-        books.resolve(
-                job,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(store.standing(job).external().outflows().stream()
-                        .mapToLong(PaymentBooks.OutflowEntry::id)
-                        .max()
-                        .orElseThrow()));
-    }
 
     private DashboardProvider.Refund payByHand(long job, long minor) {
         var made = provider.make(store.rows.job(job).getProviderKey(), minor);

@@ -149,9 +149,9 @@ class PaymentReadTest {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
-        assertThat(turn(job)).isEqualTo("manual_review captured_less");
+        assertThat(turn(job)).isEqualTo("manual_review check_payment");
         sendAgain(job);
-        assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
+        assertThat(turn(job)).isEqualTo("manual_review check_payment");
         assertThat(provider.refunds).isEmpty();
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("succeeded");

@@ -118,7 +118,7 @@ class SentFieldsTest {
     void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
             Boolean transfer, Boolean fee) {
         assertThat(plain.turn(plain.accept(request(Map.of(), flags(transfer, fee)))))
-                .isEqualTo("payment_unsupported");
+                .isEqualTo("check_payment");
         assertThat(stripe.receivedFields(payment)).isEmpty();
     }
 
@@ -343,8 +343,8 @@ class SentFieldsTest {
         plain.turn(job);
         store.rows.sendsWereBegun(job, "3 HOUR");
         store.rows.execute(
-                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'declined_after_unknown', next_run_at = NULL,"
-                        + " waits_for = 'review_declined_after_unknown' WHERE id = " + job);
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL,"
+                        + " waits_for = 'review_outcome_unknown' WHERE id = " + job);
 
         assertThat(plain.propose(job, SEND_WITHOUT_REVERSAL))
                 .isInstanceOfSatisfying(

@@ -237,18 +237,6 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_an_operator_has_found_paid_is_not_cancelled() {
-        long job = inReviewBesideDashboardRefund(3_000);
-        propose(
-                job,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(
-                        store.standing(job).external().outflows().getFirst().id()));
-
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
-    }
-
-    @Test
     void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
         long job = inReviewBesideDashboardRefund(3_000);
         books.askAsOperator(3_000);

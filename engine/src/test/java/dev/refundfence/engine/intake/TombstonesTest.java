@@ -1,0 +1,130 @@
+package dev.refundfence.engine.intake;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.ValidRefundRequest;
+
+import org.junit.jupiter.api.Test;
+
+import org.junit.jupiter.api.Tag;
+
+import java.util.function.Supplier;
+
+import dev.refundfence.engine.StoreFixture;
+
+import dev.refundfence.refund.RefundState;
+
+import dev.refundfence.engine.db.Paused;
+
+import dev.refundfence.engine.db.PausePoint;
+
+import java.util.concurrent.CompletableFuture;
+
+import dev.refundfence.refund.ClaimAnswer;
+
+import dev.refundfence.refund.CancelAnswer;
+
+import dev.refundfence.engine.Blocked;
+
+import org.junit.jupiter.api.AutoClose;
+
+import dev.refundfence.refund.AcceptAnswer;
+
+/** A cancel that overtakes its request still stops the refund. */
+@Tag("service")
+class TombstonesTest {
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+
+    @Test
+    void late_request_is_stored_as_cancelled() {
+        assertThat(cancel()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+        assertThat(store.acceptances.exists(request.key())).isFalse();
+
+        assertAnsweredCancelled(accept());
+
+        assertNeverSent();
+        assertThat(store.rows.events(store.rows.jobId(request.key()))).containsExactly("refund.cancelled");
+    }
+
+    @Test
+    void repeats_change_nothing() {
+        cancel();
+        assertThat(cancel()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+        accept();
+
+        assertAnsweredCancelled(accept());
+        assertThat(cancel()).isInstanceOf(CancelAnswer.Cancelled.class);
+
+        assertNeverSent();
+        assertThat(store.rows.events(store.rows.jobId(request.key()))).containsExactly("refund.cancelled");
+    }
+
+    @Test
+    void fast_path_does_not_accept_a_cancelled_key() {
+        cancel();
+
+        assertThat(store.acceptances.tryToAccept(request, sql -> {})).isNull();
+        assertAnsweredCancelled(accept());
+    }
+
+    @Test
+    void operators_cancel_leaves_no_tombstone() {
+        assertThat(store.cancels.cancelAsOperator(request.key(), "ann")).isInstanceOf(CancelAnswer.NotFound.class);
+
+        assertThat(accept()).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void request_waits_for_an_uncommitted_cancel() {
+        try (var cancel = Paused.at(PausePoint.BEFORE_COMMIT, this::cancel)) {
+            CompletableFuture<AcceptAnswer> late = startAndAwaitKeyLock(this::accept);
+
+            assertThat(cancel.goOn()).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
+            assertAnsweredCancelled(late.join());
+        }
+        assertNeverSent();
+    }
+
+    @Test
+    void cancel_waits_for_an_uncommitted_request() {
+        try (var accept = Paused.at(PausePoint.BEFORE_COMMIT, this::accept)) {
+            CompletableFuture<CancelAnswer> late = startAndAwaitKeyLock(this::cancel);
+
+            assertThat(accept.goOn()).isInstanceOf(AcceptAnswer.Accepted.class);
+            assertThat(late.join()).isInstanceOf(CancelAnswer.Cancelled.class);
+        }
+        assertNeverSent();
+    }
+
+    private <T> CompletableFuture<T> startAndAwaitKeyLock(Supplier<T> call) {
+        CompletableFuture<T> result = CompletableFuture.supplyAsync(call, Thread::startVirtualThread);
+        Blocked.untilWaiting(store, result, "%operation_keys%");
+        return result;
+    }
+
+    private CancelAnswer cancel() {
+        return store.cancels.cancel(request.key());
+    }
+
+    private AcceptAnswer accept() {
+        return store.acceptances.accept(request);
+    }
+
+    private static void assertAnsweredCancelled(AcceptAnswer answer) {
+        assertThat(answer)
+                .isInstanceOfSatisfying(
+                        AcceptAnswer.AlreadyAccepted.class,
+                        stored -> assertThat(stored.refund().state()).isEqualTo(RefundState.CANCELLED));
+    }
+
+    private void assertNeverSent() {
+        long job = store.rows.jobId(request.key());
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.CANCELLED);
+        assertThat(store.claim(job).result()).isEqualTo(ClaimAnswer.Result.CLOSED);
+        assertThat(store.rows.paymentOf(job).getReservedMinor()).isZero();
+    }
+}

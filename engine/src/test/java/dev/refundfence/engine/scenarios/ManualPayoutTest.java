@@ -1,0 +1,175 @@
+package dev.refundfence.engine.scenarios;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.junit.jupiter.api.Test;
+
+import org.junit.jupiter.api.Tag;
+
+import dev.refundfence.engine.review.Resolutions;
+
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+
+import dev.refundfence.engine.types.Resolution;
+
+import dev.refundfence.refund.RefundState;
+
+import dev.refundfence.provider.ProviderOutcome;
+
+import dev.refundfence.provider.PaymentRead;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
+import dev.refundfence.engine.types.OutflowKind;
+
+import dev.refundfence.core.Money;
+
+import java.util.List;
+
+import dev.refundfence.provider.Dispute;
+
+import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+
+/** A manual payout passes the gate, after a fresh read of the payment. */
+@Tag("service")
+@Tag("slow")
+class ManualPayoutTest extends ReadablePayment {
+
+    @Test
+    void closes_the_refund_and_stops_the_shops_retry() {
+        long job = failed();
+        refusal = null;
+
+        var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
+        books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.PAID_ANOTHER_WAY);
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("manual_payout");
+        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
+        assertThat(provider.refunds).isEmpty();
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void is_stopped_by_the_shops_retry(boolean isRetryPaid) {
+        long job = failed();
+        refusal = null;
+        long retry = books.accept(3_000);
+        if (isRetryPaid) {
+            assertThat(turn(retry)).isEqualTo("succeeded");
+        }
+
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void is_not_stopped_by_a_small_refund() {
+        long job = failed();
+        books.tell(provider.event(provider.make(null, 500), DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+    }
+
+    @Test
+    void is_stopped_by_a_refund_that_only_its_read_shows() {
+        long job = failed();
+        provider.make(null, 2_000);
+
+        assertTransferIsRefused(job, Obstacle.REVIEW_CHANGED);
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+        assertThat(books.entries()).containsExactly("confirmed 2000");
+    }
+
+    @Test
+    void is_checked_again_until_the_transfer_is_confirmed() {
+        long job = failed();
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
+
+        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
+        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+        refundInDashboard();
+        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+
+        confirm(OutflowKind.TRANSFER);
+        assertThat(books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
+    }
+
+    @Test
+    void approval_reads_the_payment_again() {
+        long job = failed();
+        var proposed = (ResolutionAnswer.AwaitingApproval) proposeTransfer(job);
+        disputes = List.of(dispute(Dispute.Status.OPEN));
+
+        assertThat(books.resolutions.approve(proposed.id(), "close 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE))
+                .isInstanceOf(ResolutionAnswer.Refused.class);
+        assertThat(store.rows.job(job).getFailureCode()).isEqualTo("card_gone");
+    }
+
+    @Test
+    void needs_a_read_that_accounts_for_the_payment() {
+        long job = failed();
+
+        for (PaymentRead useless : List.of(
+                new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy")),
+                new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED),
+                shown("USD", PaymentRead.RefundCoverage.EXPLAINED),
+                shown("EUR", PaymentRead.RefundCoverage.UNEXPLAINED))) {
+            answer = useless;
+            assertTransferIsRefused(job, Obstacle.PAYMENT_UNREAD);
+        }
+        assertThat(books.entries()).isEmpty();
+    }
+
+    @Test
+    void is_stopped_by_a_reopened_dispute() {
+        long job = failed();
+        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
+        answer = new PaymentRead.Described(
+                new Money(OnePayment.CAPTURED, "EUR"), null, true, PaymentRead.RefundCoverage.EXPLAINED);
+
+        assertTransferIsRefused(job, Obstacle.PAYMENT_DISPUTED);
+    }
+
+    @Test
+    void opens_no_case_after_both_owed() {
+        long job = failed();
+        refundInDashboard();
+        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+
+        books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
+        assertThat(books.entries()).containsExactly("confirmed 3000", "confirmed 3000");
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void recorded_transfer_counts_before_its_payment_is_verified() {
+        answer = new PaymentRead.Described(new Money(0, "EUR"), null, false, PaymentRead.RefundCoverage.EXPLAINED);
+        var proposed = (ResolutionAnswer.AwaitingApproval)
+                books.resolutions.propose(transferOf(3_000), Resolutions.DecisionMode.SINGLE);
+        assertThat(lastQuery).isNull();
+        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("busy"));
+        books.resolutions.approve(proposed.id(), "record 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+
+        assertThat(books.cases()).containsExactly("transfer_unapproved");
+        assertThat(books.entries()).containsExactly("reported 3000");
+    }
+
+    @Test
+    void dashboard_refund_afterward_opens_a_case() {
+        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
+        refundInDashboard();
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+}

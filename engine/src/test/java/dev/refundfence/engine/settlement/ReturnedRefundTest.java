@@ -1,0 +1,80 @@
+package dev.refundfence.engine.settlement;
+
+import dev.refundfence.engine.review.PaidAnotherWayTest;
+
+import static org.assertj.core.api.Assertions.tuple;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import org.junit.jupiter.api.Tag;
+
+import dev.refundfence.engine.StoreFixture;
+
+import java.sql.Statement;
+
+import dev.refundfence.provider.SettlementLine;
+
+import dev.refundfence.refund.RefundState;
+
+import dev.refundfence.core.Money;
+
+import java.util.List;
+
+import java.time.Duration;
+
+import org.junit.jupiter.api.AutoClose;
+
+import dev.refundfence.provider.SettlementLine.Status;
+
+/** A refund has come back, and operators have then paid the customer by bank transfer. */
+@Tag("service")
+class ReturnedRefundTest {
+
+    private static final Money AMOUNT = new Money(1_500, "EUR");
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final long job = PaidAnotherWayTest.paid(store, RefundState.RETURNED);
+
+    @Test
+    void file_with_the_payout_and_the_return_is_reconciled() {
+        Statement statement = statementOf(line(1, Status.SUCCEEDED), line(2, Status.RETURNED));
+
+        assertThat(statement.open()).isZero();
+        var once = new Statement.Sum(1, 1_500);
+        assertThat(statement.totals())
+                .extracting(Statement.Total::refundedInBooks, Statement.Total::cameBackInBooks)
+                .containsExactly(tuple(once, once));
+        assertThat(store.rows.paymentOf(job).getOutsideMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void file_from_before_the_return_has_no_unknown_payout() {
+        Statement statement = statementOf(line(1, Status.SUCCEEDED));
+
+        assertThat(statement.differences())
+                .extracting(Statement.Difference::name)
+                .doesNotContain(DifferenceKind.NOT_IN_BOOKS.word(), DifferenceKind.TWICE.word());
+        assertThat(statement.totals())
+                .extracting(Statement.Total::refundedInBooks)
+                .containsExactly(new Statement.Sum(1, 1_500));
+    }
+
+    private SettlementLine line(int number, Status status) {
+        return new SettlementLine(number, null, "pr-" + job, AMOUNT, status, List.of(), "", false, null);
+    }
+
+    private Statement statementOf(SettlementLine... lines) {
+        var files = new SettlementFiles(store.transactions);
+        var content = new SettlementFile.Content(
+                StoreFixture.LEDGER, StoreFixture.ACCOUNT, "0".repeat(64), "plain", "day.csv", lines.length, null, null, null, null);
+        SettlementFile file = files.beginUpload(content, "ann");
+        files.addLines(file.id(), 0, List.of(lines));
+        files.markStored(file.id());
+        files.compareAndStoreEvidence(file);
+        return new Statements(store.transactions).build(files.find(file.id()), Duration.ofHours(1), null);
+    }
+}
