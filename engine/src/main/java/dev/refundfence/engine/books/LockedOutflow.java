@@ -438,24 +438,16 @@ public final class LockedOutflow {
      */
     public boolean save() {
         Outflow was = Outflows.toOutflow(rowAsLocked);
-        // We may hear of an outflow long before it lowers the balance, so remember the earliest time at which it is
-        // known to exist.
-        if (was.kind() == OutflowKind.REFUND) {
-            keepEarliestCreationTime(rowAsLocked.getHintedAt());
-            keepEarliestCreationTime(
-                    was.countedAt() == null ? Outflows.unexplainedAmountSince(sql, row) : was.countedAt());
-        } else if (was.kind() == OutflowKind.TRANSFER) {
-            keepEarliestCreationTime(was.countedAt());
-        }
+        // If the provider gives no date, HistoryMatching uses the time at which we first heard of the outflow.
+        keepEarliestCreationTime(rowAsLocked.getHintedAt());
+        keepEarliestCreationTime(was.countedAt());
         Outflow is = outflow();
         boolean moved = !paymentKey(rowAsLocked).equals(paymentKey(row));
         boolean changed = moved
                 || !was.fingerprint().equals(is.fingerprint())
                 || was.isReversedButContradicted() != is.isReversedButContradicted()
                 || was.status().isOverdue() != is.status().isOverdue()
-                || (hasEarlierCreationTime(was, is)
-                        && (row.getBookedAt() == null
-                                || !Objects.requireNonNull(payment()).row.getPlain()))
+                
                 || !Objects.equals(rowAsLocked.getBookedAt(), row.getBookedAt());
         // An outflow that has moved or changed its amount is treated as a new one, so that operators' earlier decisions
         // about it no longer apply.
@@ -466,7 +458,7 @@ public final class LockedOutflow {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
-        if (is.isConfirmed() && (!was.isConfirmed() || isNew || is.isNewlySucceeded(was))) {
+        if (is.isConfirmed() && (!was.isConfirmed()  || isNew)) {
             row.setConfirmedAt(now);
         }
         if (was.lowersBalance() && !is.lowersBalance()) {
@@ -521,10 +513,6 @@ public final class LockedOutflow {
         }
     }
 
-    private static boolean hasEarlierCreationTime(Outflow was, Outflow is) {
-        Instant createdBy = is.createdNoLaterThan();
-        return createdBy != null && is.isConfirmed() && !was.wasPaidOrKnownBefore(createdBy.plusNanos(1));
-    }
 
     private void keepEarliestCreationTime(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getCreatedNoLaterThan(), now))) {

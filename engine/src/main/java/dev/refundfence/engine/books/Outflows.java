@@ -81,17 +81,6 @@ public final class Outflows {
                 PaymentTables.isPayment(caller, paymentId).not());
     }
 
-    /** For a refund that we did not send: since when its payment has an unexplained amount, which may be that refund. Null if none. */
-    static @Nullable Instant unexplainedAmountSince(DSLContext sql, OutflowsRecord row) {
-        return row.getJobId() != null || row.getCaller() == null
-                ? null
-                : sql.fetchValue(
-                        OUTFLOWS.COUNTED_AT,
-                        ofPayment(row.getCaller(), row.getPaymentId())
-                                .and(OUTFLOWS.KIND.eq(OutflowKind.UNEXPLAINED))
-                                .and(OUTFLOWS.STATE.ne(OutflowState.REVERSED))
-                                .and(OUTFLOWS.AMOUNT_MINOR.isNotNull()));
-    }
 
     /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
     static boolean mayLackSecondPaymentId(ReportSource source, List<String> providerPaymentIds) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 
 import dev.refundfence.engine.StoreFixture;
 
-import java.sql.Statement;
+
 
 import dev.refundfence.provider.SettlementLine;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     counted on its money, or when the provider's list of refunds has lacked it
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it is deducted from what is refundable; null if it never was
- * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
+ * @param confirmedAt when it last became {@code CONFIRMED}; null if never
  */
 public record Outflow(
         long id,
@@ -131,17 +131,6 @@ public record Outflow(
                 && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
-    /**
-     * Whether the provider has confirmed its success since {@code before}, an earlier version of this outflow. That version must have been
-     * pending, or a refund that the provider had not confirmed or had put in doubt by a webhook.
-     */
-    public boolean isNewlySucceeded(Outflow before) {
-        OutflowStatus.OpenHint hint = before.status.openHint();
-        boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
-        return status.proven() == ReportedRefund.Status.SUCCEEDED
-                && (before.isPending()
-                        || (kind == OutflowKind.REFUND && (wasContradicted || before.status.proven() == null)));
-    }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
     boolean isDismissedButShownPaid() {
