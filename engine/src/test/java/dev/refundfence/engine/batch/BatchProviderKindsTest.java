@@ -60,7 +60,7 @@ class BatchProviderKindsTest {
         topUp();
 
         assertThat(shop.sends()).isEqualTo(isCancelled ? 1 : 2);
-        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(isCancelled ? FAILED : PAID);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(isCancelled ? LineResult.Outcome.CANCELLED : PAID);
     }
 
     // As at Mollie.

@@ -109,7 +109,7 @@ class BatchReadsTest {
     @Test
     void the_preview_knows_what_was_refunded_before_we_knew_the_payment() {
         askProvider();
-        refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 500L));
+        refunded.putAll(Map.of("debit-1", 10_000L, "debit-2", 9_000L, "debit-3", 750L));
 
         long id = shop.checked(ANN, tickets(4));
 

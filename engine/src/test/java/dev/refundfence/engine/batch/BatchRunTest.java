@@ -264,9 +264,7 @@ class BatchRunTest {
         shop.runAndSend();
 
         assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
-        assertThat(shop.lines(id))
-                .extracting(LineResult::code)
-                .containsExactly("batch_cancelled", "batch_cancelled", null);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(CANCELLED, CANCELLED, PAID);
         assertThat(shop.batch(id).endedAt()).isNotNull();
     }
 
@@ -409,6 +407,7 @@ class BatchRunTest {
 
         assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
         assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+        assertThat(shop.batch(id).unhandledLines()).as("lines offered for another check").isZero();
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {

@@ -53,10 +53,10 @@ class OccasionKeysTest {
                             line(key("parking", "pi_1", null), whole, 600L)));
 
             var again = tuple(LineVerdict.REFUSED, LineResult.OCCASION_REFUNDED);
-            var ready = tuple(LineVerdict.READY, null);
+            var payable = tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid");
             assertThat(shop.lines(second))
                     .extracting(LineResult::verdict, LineResult::code)
-                    .containsExactly(again, again, again, again, ready, ready);
+                    .containsExactly(again, again, again, again, payable, payable);
         }
     }
 

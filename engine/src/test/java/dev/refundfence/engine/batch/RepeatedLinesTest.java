@@ -135,7 +135,7 @@ class RepeatedLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_refunds_that_are_found_before_the_send_are_covered_up_to_the_sum_that_the_provider_showed(
+    void confirmed_line_has_seen_only_the_providers_total_at_the_preview(
             boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
@@ -147,15 +147,15 @@ class RepeatedLinesTest {
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
         shop.sendTo(dashboard);
         long id = shop.checked(CALLER, List.of(carrying("part", "order-1", ACCOUNT, 2_000L)));
-        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 1 HOUR");
+        
         if (hasMore) {
-            dashboard.make(null, 500);
+            dashboard.make(null, 1_000);
         }
 
         shop.confirm(id, CALLER);
         shop.runAndSend();
 
-        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 5_500 : 5_000);
+        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 6_000 : 5_000);
         assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "possible_duplicate" : null);
         assertThat(dashboard.refunds).hasSize(2);
     }

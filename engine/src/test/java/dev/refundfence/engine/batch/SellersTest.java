@@ -1,5 +1,7 @@
 package dev.refundfence.engine.batch;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -367,7 +369,7 @@ class SellersTest {
                 null,
                 true,
                 null);
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     @Test
@@ -501,7 +503,7 @@ class SellersTest {
                 new Money(1_500, "EUR"),
                 ValidRefundRequest.Extras.NONE,
                 payment(number, seller));
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     private long job(int number) {

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.batch;
 
+import dev.refundfence.engine.StoreFixture;
+
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
@@ -289,11 +291,11 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_file_with_a_line_that_was_set_aside_keeps_its_batch() {
+    void file_with_a_line_that_no_longer_fits_keeps_its_batch() {
         String payment = shop.store.payment();
         List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));
         long id = shop.approved(file);
-        shop.store.accepted(payment);
+        shop.store.acceptances.accept(StoreFixture.request(payment, 9_000));
         shop.runAndSend();
 
         assertThat(shop.batch(id).endedAt()).isNotNull();

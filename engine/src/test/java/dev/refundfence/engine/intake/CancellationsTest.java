@@ -54,11 +54,6 @@ class CancellationsTest {
         return store.cancels.cancel(key(job));
     }
 
-    /** Gives the claim back: nothing was sent, so it is to be sent in a minute. */
-    private static void unsent(Fence fence) {
-        Explanation why = Explanation.because("connection refused");
-        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ofMinutes(1), why));
-    }
 
     @Test
     void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {
@@ -90,11 +85,11 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_after_a_begun_send_is_refused_whatever_came_of_it() {
+    void cancel_is_rejected_while_a_send_may_have_paid() {
         Fence fence = store.sending();
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
-        store.endedWithoutReply(fence, new NotSent("connection refused"));
-        unsent(fence);
+        store.endedWithoutReply(fence, new ProviderOutcome.Unknown("timeout"));
+        store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
@@ -161,5 +156,14 @@ class CancellationsTest {
         long job = store.accepted();
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+    }
+
+    @Test
+    void cancel_succeeds_if_the_send_never_left() {
+        Fence fence = store.sending();
+        store.endedWithoutReply(fence, new NotSent("connection refused"));
+        store.writes.write(fence);
+
+        assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
     }
 }

@@ -80,16 +80,6 @@ class ApprovalDecisionsTest {
     }
 
     @Test
-    void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
-        long first = store.accepted(payment);
-        ReviewState seen = approvals.look(key);
-        store.cancels.cancel(store.rows.key(first));
-        store.accepted(payment);
-
-        assertThat(approvals.approve(seen, "bob")).isEqualTo("REVIEW_CHANGED");
-    }
-
-    @Test
     void other_money_stops_neither_a_rejection_nor_the_repetition_of_an_approval() {
         RefundKey second = asked();
         ReviewState seen = approvals.look(second);

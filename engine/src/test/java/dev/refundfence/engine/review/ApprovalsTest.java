@@ -388,7 +388,8 @@ class ApprovalsTest {
     private long accepted(Money amount, String operator) {
         String payment = store.payment(10_000, amount.currency());
         ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
-        return ((AcceptAnswer.Accepted) intake.accept(request, new Requester.Operator(operator)))
+        Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
+ return ((AcceptAnswer.Accepted) intake.accept(request, requester))
                 .refund()
                 .jobId();
     }

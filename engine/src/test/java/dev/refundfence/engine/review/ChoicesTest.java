@@ -62,7 +62,7 @@ class ChoicesTest {
         flag cleared      | look_up_again send_again* confirm_succeeded* confirm_nothing_moved* \
         paid_another_way:PAYMENT_DISPUTED
         old key           | look_up_again send_again:KEY_TOO_OLD confirm_succeeded* confirm_nothing_moved* paid_another_way*
-        paid              | look_up_again send_again:OUTFLOW_COUNTS confirm_succeeded* \
+        paid              | look_up_again send_again:OUTFLOW_COUNTS both_owed:OUTFLOW_COUNTS confirm_succeeded* \
         confirm_nothing_moved:OUTFLOW_COUNTS paid_another_way:OUTFLOW_COUNTS
         external          | look_up_again send_again* already_paid* both_owed* confirm_succeeded* \
         confirm_nothing_moved* paid_another_way:MAY_BE_PAID
@@ -77,7 +77,8 @@ class ChoicesTest {
         succeeded         | ''
         failed            | paid_another_way*
         returned          | paid_another_way*
-        failed but paid   | confirm_succeeded* paid_another_way:OUTFLOW_COUNTS
+        failed but paid   | already_paid:OUTFLOW_COUNTS both_owed:OUTFLOW_COUNTS confirm_succeeded* \
+        paid_another_way:OUTFLOW_COUNTS
         failed, external  | already_paid* both_owed* paid_another_way:MAY_BE_PAID
         payment           | record_transfer move_payment*
         payment, hint     | confirm_outflow dismiss_outflow record_transfer move_payment*

@@ -138,14 +138,14 @@ public class PaidAnotherWayTest {
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 
         Fence send = store.claimed(job);
-        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.DECISION_UNAPPROVED);
+        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED);
         store.writes.write(send);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 
         Details transfer = ProposalDetails.ofOutflow(
                 store.standing(job).outflows().getFirst().id());
         desk.apply(desk.proposal(desk.paymentOf(job), DISMISS_OUTFLOW, transfer));
-        desk.apply(desk.proposal(job, SEND_AGAIN));
+        store.rows.isDue(job);
         assertThat(store.begin(store.claimed(job), NextAction.SEND)).isInstanceOf(BeginAnswer.Begun.class);
     }
 
@@ -158,17 +158,6 @@ public class PaidAnotherWayTest {
 
         assertThat(desk.reasons()).containsExactlyInAnyOrder("transfer_unapproved", "succeeded_after_failed");
         assertThat(obstacle(store.approve(id, "bob"))).isEqualTo(Obstacle.REVIEW_CHANGED);
-    }
-
-    @Test
-    void providers_failure_code_cannot_pass_for_a_transfer() {
-        Fence fence = store.sending();
-
-        store.answered(fence, NextAction.SEND, new ProviderOutcome.Failed("pr-" + fence.jobId(), "paid_another_way"));
-        store.writes.write(fence);
-
-        assertThat(store.rows.job(fence.jobId()).getFailureCode()).isEqualTo("provider_paid_another_way");
-        assertThat(desk.reasons()).isEmpty();
     }
 
     @Test

@@ -63,10 +63,10 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_fails_the_held_refund() {
+    void partial_loss_sends_the_held_refund_to_review() {
         store.decide(closing("dp", 3_000L));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("manual_review");
         assertThat(provider.refunds).isEmpty();
     }
 
@@ -78,7 +78,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
         store.decide(closing("dp", 3_000L));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("manual_review");
     }
 
     @Test
@@ -132,18 +132,6 @@ class ClosingDisputesTest extends ReadablePayment {
 
         assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
-    }
-
-    @Test
-    void a_chargeback_that_operators_confirm_wakes_the_held_refund() {
-        books.importChargeback(
-                new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
-
-        confirm(OutflowKind.DISPUTE);
-
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
-
-        assertThat(turn(job)).isEqualTo("failed");
     }
 
     private Proposal closing(String disputeId, Long lostMinor) {

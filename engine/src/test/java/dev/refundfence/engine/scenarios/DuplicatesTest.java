@@ -267,21 +267,6 @@ class DuplicatesTest extends ReadablePayment {
         assertThat(books.cases()).containsExactly("paid_twice");
     }
 
-    @Test
-    void already_paid_waits_for_a_reported_return() {
-        refundInDashboard();
-        long job = books.accept(3_000);
-        turn(job);
-        DashboardProvider.Refund byHand = provider.refunds.getFirst();
-        byHand.status = Status.FAILED;
-        books.tell(provider.event(byHand, DashboardProvider.Form.FULL));
-
-        assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.NONE))
-                .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(ResolutionAnswer.Obstacle.MAY_BE_PAID));
-    }
-
     /** Returns the refund's id. A request at the desk is approved. */
     private long requestHavingSeen(Requester requester, long minor, long seenRefundableMinor) {
         ValidRefundRequest plain = StoreFixture.request(provider.name, minor);

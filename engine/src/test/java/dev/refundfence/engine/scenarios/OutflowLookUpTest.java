@@ -100,7 +100,9 @@ class OutflowLookUpTest {
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
 
-        books.lookUp();
+        asked.clear();
+
+ books.lookUp();
 
         assertThat(asked).containsExactly(way);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
@@ -176,7 +178,9 @@ class OutflowLookUpTest {
         sendsEndAs = Status.PENDING;
         books.turn(books.accept(3_000));
 
-        assertThat(books.lookUp()).isTrue();
+        asked.clear();
+
+ assertThat(books.lookUp()).isTrue();
 
         assertThat(asked).isEmpty();
     }

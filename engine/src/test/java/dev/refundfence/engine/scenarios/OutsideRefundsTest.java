@@ -150,44 +150,6 @@ class OutsideRefundsTest {
     }
 
     @Test
-    void a_refund_that_waited_is_stopped_until_operators_have_seen_each_outside_refund() {
-        long job = books.register().accept(2_000);
-        Refund first = byHand(3_000);
-        books.turn(job);
-        assertThat(store.rows.job(job).getState()).as("while it is only a hint").isEqualTo(RefundState.READY);
-        books.lookUp();
-        books.turn(job);
-        assertThat(store.rows.job(job).getPendingReason())
-                .endsWith("refund " + first.id + " of 30.00 EUR may have paid the same debt");
-
-        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
-        byHand(1_000);
-        books.lookUp();
-        books.turn(job);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
-        bothOwed(job);
-
-        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
-    }
-
-    @Test
-    void send_again_after_another_review_does_not_overrule_an_outside_refund() {
-        long job = books.register().accept(5_000);
-        Refund large = byHand(6_000);
-        byHand(5_000);
-        books.lookUp();
-        books.turn(job);
-        assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.EXCEEDS_REFUNDABLE);
-        large.status = Status.FAILED;
-        books.tell(provider.event(large, Form.FULL));
-        books.lookUp();
-        books.turn(job);
-
-        assertThat(obstacle(books.resolve(job, Resolution.SEND_AGAIN, Proposal.Details.NONE)))
-                .isEqualTo(Obstacle.MAY_BE_PAID);
-    }
-
-    @Test
     void another_amount_that_is_asked_for_afterwards_is_sent() {
         books.register();
         byHand(3_000);

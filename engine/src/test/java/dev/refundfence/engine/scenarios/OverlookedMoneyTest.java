@@ -133,16 +133,16 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void after_a_lost_dispute_a_refund_whose_sends_were_all_refused_fails_instead_of_waiting() {
+    void loss_of_the_whole_payment_ends_a_declined_refund() {
         refusal = new Declined("balance_insufficient", ReviewReason.FIX_AND_RESEND, false);
         long job = books.accept(3_000);
         assertThat(turn(job)).isEqualTo("manual_review");
         store.rows.sendsWereBegun(job, "2 HOUR");
-        books.inbox.store(books.source(), dispute(Dispute.Status.LOST));
-        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", OnePayment.CAPTURED, false);
+
         books.resolve(job, Resolution.SEND_AGAIN, Details.NONE);
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("paid_another_way");
         assertThat(store.rows.job(job).getFailureCode()).isEqualTo("dispute_lost");
     }
 

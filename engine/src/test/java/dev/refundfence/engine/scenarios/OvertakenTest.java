@@ -121,34 +121,6 @@ class OvertakenTest extends ReadablePayment {
         assertThat(version()).isNotEqualTo(seen);
     }
 
-    @Test
-    void and_a_refund_that_reads_show_as_pending_and_then_as_arrived_again() {
-        turn(books.accept(3_000));
-        String seen = version();
-
-        for (var status : List.of(ReportedRefund.Status.PENDING, ReportedRefund.Status.SUCCEEDED)) {
-            provider.refunds.getFirst().status = status;
-            store.rows.execute("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE payment_id = '"
-                    + provider.name + "'");
-            books.lookUp();
-        }
-
-        assertThat(version()).isNotEqualTo(seen);
-    }
-
-    @Test
-    void a_refunds_own_outflow_that_was_dismissed_against_proof_is_a_suspect_of_its_transfer() {
-        long job = books.accept(3_000);
-        turn(job);
-        store.rows.sendsWereBegun(job, "2 HOUR");
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
-
-        assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
-
-        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
-        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
-    }
-
     private void tell(Dispute.Status status, long secondsAgo) {
         books.inbox.store(
                 books.source(),

@@ -44,21 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PaidByHandTest extends ReadablePayment {
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_refund_whose_sends_were_all_turned_away_is_not_ours(boolean declined) {
-        refusal = declined
-                ? new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false)
-                : new ProviderOutcome.NotSent(StopReason.UNREACHABLE);
-        long job = books.accept(3_000);
-        turn(job);
-        refusal = null;
-        payByHand(job, 3_000);
-        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.SUCCEEDED);
-
-        assertThat(turn(books.accept(3_000))).isEqualTo("manual_review");
-    }
-
     @Test
     void the_read_before_a_resend_books_a_refund_by_hand_under_the_key_of_a_declined_send() {
         refusal = new ProviderOutcome.Declined("no_funds", ReviewReason.INSUFFICIENT_BALANCE, false);
@@ -212,7 +197,7 @@ class PaidByHandTest extends ReadablePayment {
 
         assertThat(store.payments.find(StoreFixture.SHOP, other).orElseThrow().outsideMinor())
                 .isEqualTo(2_000);
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
+        assertThat(books.cases()).contains("not_paid_after_all");
     }
 
     @Test

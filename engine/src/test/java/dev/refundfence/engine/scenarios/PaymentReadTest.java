@@ -1,5 +1,15 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
+import dev.refundfence.engine.scenarios.DashboardProvider.Form;
+
+import org.junit.jupiter.params.provider.CsvSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -135,13 +145,14 @@ class PaymentReadTest {
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
     }
 
-    @Test
-    void a_lost_dispute_that_only_the_read_shows_is_booked_and_fails_the_refund() {
-        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(500, "EUR"), null));
+    @ParameterizedTest
+    @CsvSource({"500, succeeded", "1500, manual_review possible_duplicate", "10000, paid_another_way dispute_lost"})
+    void lost_dispute_that_only_the_read_shows_is_external_money(long lostMinor, String result) {
+        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
-        assertThat(turn(books.accept(3_000))).isEqualTo("failed dispute_lost");
-        assertThat(books.balance().refundableMinor()).isEqualTo(9_500);
-        assertThat(provider.refunds).isEmpty();
+        assertThat(turn(books.accept(3_000))).isEqualTo(result);
+        assertThat(books.balance().outsideMinor()).isEqualTo(lostMinor);
+        assertThat(provider.refunds).hasSize(result.equals("succeeded") ? 1 : 0);
     }
 
     @Test

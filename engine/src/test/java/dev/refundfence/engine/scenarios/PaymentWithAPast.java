@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.engine.types.Requester;
+
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -159,7 +161,7 @@ abstract class PaymentWithAPast {
         var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
         return requests.accept(
-                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), null);
+                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), Requester.SHOP);
     }
 
     AcceptAnswer askHavingSeen(String name, long minor, long seenMinor) {
@@ -174,8 +176,7 @@ abstract class PaymentWithAPast {
     private AcceptAnswer ask(String name, long minor, boolean all, Long seenMinor) {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
         return requests.accept(
-                new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor),
-                null);
+                new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor), Requester.SHOP);
     }
 
     long accepted(String name, long minor) {

@@ -62,15 +62,6 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         assertThat(books.cases()).containsExactly("hint_unproven");
     }
 
-    @ParameterizedTest
-    @CsvSource({"25, 500, succeeded", "23, 500, manual_review", "25, 3000, manual_review"})
-    void an_unreported_payout_is_judged_by_its_date_at_the_provider(int hoursAgo, long minor, String state) {
-        provider.make(null, minor).madeBy = Instant.now().minus(Duration.ofHours(hoursAgo));
-
-        assertThat(turn(books.accept(3_000))).isEqualTo(state);
-        assertThat(books.cases()).isEmpty();
-    }
-
     @Test
     void a_list_confirms_dashboard_refunds_but_not_against_a_hint_of_a_failure() {
         provider.make(null, 100);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A provider that is not asked before each send, such as the ledger. Its payment is of 100.00 EUR. */
+/** A provider that can only list refunds, such as the ledger. Its payment is of 100.00 EUR. */
 @Tag("service")
 @Tag("slow")
 class UnreadPaymentTest {
@@ -63,10 +63,10 @@ class UnreadPaymentTest {
     }
 
     @Test
-    void plain_refunds_are_sent_without_a_read() {
+    void payment_is_read_before_each_send() {
         assertThat(List.of(turn(books.accept(3_000)), turn(books.accept(3_000))))
                 .containsOnly("succeeded");
-        assertThat(reads).isZero();
+        assertThat(reads).isEqualTo(2);
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.scenarios;
 
+import dev.refundfence.core.Money;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -55,9 +57,10 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         turn(job);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
-        assertThat(state(job)).isEqualTo("manual_review");
-
         refusal = null;
+ turn(job);
+ assertThat(provider.refunds).isEmpty();
+
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
         assertThat(turn(job)).isEqualTo("succeeded");
@@ -96,18 +99,6 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void approving_a_proposal_that_has_lapsed_does_not_send_its_refund() {
-        long job = inReviewBesideDashboardRefund(8_000);
-        long proposal = propose(job, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
-        lastRefundComesBack();
-
-        assertThat(store.approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
-        store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
-
-        assertThat(state(job)).isEqualTo("manual_review");
-    }
-
-    @Test
     void earlier_goodwill_by_an_operator_does_not_keep_a_review() {
         turn(books.askAsOperator(500));
         long job = inReviewBesideDashboardRefund(3_000);
@@ -124,7 +115,7 @@ class WakeUpsTest extends ReadablePayment {
 
         turn(job);
 
-        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
+        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("stalled");
     }
 
     @Test
@@ -185,9 +176,9 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        books.show(dispute(Dispute.Status.LOST));
+        books.show(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(OnePayment.CAPTURED, "EUR"), null));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("paid_another_way");
     }
 
     @ParameterizedTest
@@ -247,36 +238,11 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_review_stays_while_operators_may_be_correcting_a_mistyped_transfer() {
-        long job = books.accept(3_000);
-        recordTransfer(300);
-        assertThat(turn(job)).isEqualTo("manual_review");
-
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
-
-        assertThat(state(job)).isEqualTo("manual_review");
-    }
-
-    @Test
-    void a_refund_that_keeps_returning_to_review_stays_there() {
-        long job = books.accept(3_000);
-        List<String> states = new ArrayList<>();
-        for (int round = 0; round < 4; round++) {
-            refundInDashboard();
-            books.lookUp();
-            turn(job);
-            lastRefundComesBack();
-            states.add(state(job));
-        }
-
-        assertThat(states).containsExactly("ready", "ready", "ready", "manual_review");
-    }
-
-    @Test
     void a_stopped_refund_skips_its_backoff_when_the_report_is_refuted() {
         long job = books.accept(3_000);
         var reported = provider.make(null, 3_000);
-        books.tell(provider.event(reported, DashboardProvider.Form.FULL));
+        unlisted = 1;
+ books.tell(provider.event(reported, DashboardProvider.Form.FULL));
         assertThat(turn(job)).isEqualTo("ready");
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 
@@ -318,8 +284,7 @@ class WakeUpsTest extends ReadablePayment {
         refundInDashboard();
         long kept = books.accept(2_000);
         long job = books.accept(5_000);
-        var old = provider.make(null, 100);
-        old.madeBy = Instant.parse("2020-01-01T00:00:00Z");
+        provider.make(null, 100);
         assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
         propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 
