@@ -45,8 +45,17 @@ public final class CancelRule {
         cancel(refund, isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller());
     }
 
-    /** Like the other {@code cancel}. The refund's history names {@code actor} as the one who has cancelled it. */
-    public static void cancel(LockedRefund refund, String actor) {
+    /** Like {@link #cancel(LockedRefund)}, in an operator's name. */
+    public static void cancelAsOperator(LockedRefund refund, String operator) {
+        // A rejected line gets no successor key. Otherwise checking the batch again would pay a line that the
+        // operator has settled with a voucher.
+        if (refund.row.getBatchId() != null) {
+            refund.row.setFailureCode(ProposalStatus.REJECTED.word());
+        }
+        cancel(refund, operator);
+    }
+
+    private static void cancel(LockedRefund refund, String actor) {
         refund.sql
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)

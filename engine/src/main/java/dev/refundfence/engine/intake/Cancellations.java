@@ -66,14 +66,7 @@ public final class Cancellations {
                 OperatorActions.record(
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
-            return cancel(refund, unsent -> {
-                // Checking the batch again would otherwise pay this line under a successor key, although the operator may
-                // have settled it with a voucher.
-                if (unsent.row().getBatchId() != null) {
-                    unsent.row().setFailureCode(ProposalStatus.REJECTED.word());
-                }
-                CancelRule.cancel(unsent, operator);
-            });
+            return cancel(refund, unsent -> CancelRule.cancelAsOperator(unsent, operator));
         });
     }
 

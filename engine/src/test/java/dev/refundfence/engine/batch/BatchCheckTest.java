@@ -47,7 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A batch pays what its approver saw, and no debt that somebody else has paid since. */
+/** A batch pays what its approver saw, and nothing that somebody else has paid since. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -445,7 +445,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void two_exports_that_were_checked_side_by_side_pay_a_debt_once() {
+    void two_exports_that_were_checked_side_by_side_pay_once() {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
 

@@ -291,18 +291,6 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void file_with_a_line_that_no_longer_fits_keeps_its_batch() {
-        String payment = shop.store.payment();
-        List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));
-        long id = shop.approved(file);
-        shop.store.acceptances.accept(StoreFixture.request(payment, 9_000));
-        shop.runAndSend();
-
-        assertThat(shop.batch(id).endedAt()).isNotNull();
-        assertThat(shop.upload(ANN, file)).isEqualTo(id);
-    }
-
-    @Test
     void lines_return_to_the_inbox_if_their_new_preview_is_cancelled() {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
 

@@ -216,7 +216,7 @@ class ActingAloneTest {
     }
 
     @Test
-    void nobody_refunds_alone_beside_a_refund_in_review_which_may_have_paid_the_same_debt() {
+    void nobody_refunds_alone_beside_a_refund_in_review() {
         long stuck = desk.inReview(payment);
         assertThat(refund(payment, 1_700)).isEqualTo(WAITS);
 

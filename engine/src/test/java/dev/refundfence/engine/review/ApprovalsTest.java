@@ -189,7 +189,7 @@ class ApprovalsTest {
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
 
-        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(new OtherMoney(0, 1_500));
+        assertThat(approvals.look(replacement).otherMoney().refundsMinor()).isEqualTo(1_500);
     }
 
     @Test

@@ -42,7 +42,7 @@ class CasesTest {
     }
 
     @Test
-    void money_that_two_operators_have_called_another_debt_is_no_case() {
+    void both_owed_prevents_the_case() {
         long job = desk.inReview();
         desk.outside(desk.paymentOf(job), 1_500, true);
         desk.apply(desk.proposal(job, BOTH_OWED));

@@ -105,7 +105,7 @@ public class PaidAnotherWayTest {
     }
 
     @Test
-    void it_waits_until_two_operators_have_said_that_a_later_refund_is_for_another_debt() {
+    void open_retry_stops_it_until_both_are_owed() {
         long job = desk.failed();
         long later = store.accepted(desk.paymentOf(job));
         assertThat(store.standing(job).external().openRefunds())

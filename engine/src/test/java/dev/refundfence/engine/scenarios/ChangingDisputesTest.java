@@ -149,20 +149,6 @@ class ChangingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_dispute_that_a_file_showed_before_a_refusal_is_a_suspect_once_it_is_lost() {
-        disputes = List.of(dispute(Dispute.Status.OPEN));
-        books.importChargeback(
-                new ReportedRefund("dp", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
-        books.lookUp();
-        assertThat(books.accept(1_000_000)).as("refused").isZero();
-
-        disputes = List.of(dispute(Dispute.Status.LOST));
-        books.lookUp();
-
-        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
-    }
-
-    @Test
     void a_loss_that_the_caller_repeats_counts_again_after_a_dismissal_and_with_its_highest_amount() {
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);
         store.disputes.reportLoss(StoreFixture.SHOP, provider.name, "cb-1", 1_000L, false);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The earlier refunds of a registration count, are no suspects, and are never paid again under their keys. */
+/** The earlier refunds of a registration count, are seen by the shop, and are never paid again under their keys. */
 @Tag("service")
 @Tag("slow")
 class HistoryTest extends PaymentWithAPast {
@@ -98,7 +98,7 @@ class HistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_late_declaration_without_a_key_may_be_the_debt_that_was_asked_for() {
+    void a_late_declaration_without_a_key_is_not_seen() {
         isReadable = false;
         register();
         long job = accepted("new", 3_000);
@@ -150,7 +150,7 @@ class HistoryTest extends PaymentWithAPast {
     }
 
     @Test
-    void a_match_by_amount_and_date_does_not_clear_the_suspect_of_an_open_refund() {
+    void match_by_amount_and_date_does_not_end_a_review() {
         isReadable = false;
         register();
         long job = accepted("paid-in-the-dashboard", 3_000);

@@ -251,10 +251,6 @@ class OutsideRefundsTest {
         return refund;
     }
 
-    private void bothOwed(long job) {
-        books.resolve(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
-        books.turn(job);
-    }
 
     private ResolutionAnswer confirm(long job, String id) {
         return books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded(id, null));

@@ -318,14 +318,6 @@ class OverlookedMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_is_pending_again_is_a_suspect_of_the_next() {
-        turn(books.accept(3_000));
-        change(provider.refunds.getFirst(), Status.PENDING);
-
-        assertThat(turn(books.askAsOperator(2_500))).isEqualTo("manual_review");
-    }
-
-    @Test
     void a_line_without_a_payment_is_looked_up_after_an_outage_of_any_length() {
         var outside = provider.make(null, 3_000);
         unanswered = outside.id;

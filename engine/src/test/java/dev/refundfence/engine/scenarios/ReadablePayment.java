@@ -225,9 +225,6 @@ abstract class ReadablePayment {
                 new Proposal(payment, standing.version(), resolution, ProposalDetails.ofOutflow(id), grounds, "ann"));
     }
 
-    void recordTransfer(long minor) {
-        store.decide(transferOf(minor));
-    }
 
     Proposal transferOf(long minor) {
         var payment = new Subject.OfPayment(SHOP, provider.name);

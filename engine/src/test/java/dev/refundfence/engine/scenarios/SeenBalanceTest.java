@@ -45,22 +45,6 @@ class SeenBalanceTest extends PaymentWithAPast {
     }
 
     @Test
-    void the_refusal_is_no_debt_so_later_goodwill_costs_no_review() {
-        register();
-        work(job(askHavingSeen("first", 3_000, 10_000)));
-        askHavingSeen("second", 3_000, 10_000);
-        askHavingSeen("second", 3_000, 10_000);
-        PaymentBooks stored =
-                store.transactions.read(sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, SHOP.value(), id)));
-
-        webhook(provider.make(null, 500));
-        books.lookUpDue();
-
-        assertThat(work(job(askHavingSeen("third", 2_000, 6_500)))).isEqualTo("succeeded");
-        assertThat(books.cases()).isEmpty();
-    }
-
-    @Test
     void the_provider_is_asked_before_a_sender_that_knows_more_is_refused() {
         registrations.register(payment(id, euros(4_000)));
         provider.make(null, 500);

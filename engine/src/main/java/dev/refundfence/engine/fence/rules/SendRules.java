@@ -295,6 +295,10 @@ public final class SendRules {
 
     private static @Nullable String possibleDuplicateNote(PayoutFacts facts) {
 
+        // The shop has declared that its old system paid this very key. Having seen that money makes no difference.
+        if (facts.books().unreversedOutflowsOf(facts.refund()).stream().anyMatch(Outflow::assigned)) {
+            return "another system has already paid a refund under this key";
+        }
         DuplicateRule rule = facts.books().duplicateRule();
         if (!rule.isPossibleDuplicate(facts.refund())) {
             return null;

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** While the customer may have the money, or may never have paid it, operators must end the refund before anybody pays in another way. */
 @Tag("service")
 @Tag("slow")
-class DoubtfulDebtTest {
+class PossiblyNotOwedTest {
 
     @AutoClose
     private final StoreFixture store = StoreFixture.shared();
