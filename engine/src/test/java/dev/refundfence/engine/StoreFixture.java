@@ -1,7 +1,5 @@
 package dev.refundfence.engine;
 
-import dev.refundfence.provider.PaymentQuery;
-
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -44,6 +42,7 @@ import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderContract.Alphabet;

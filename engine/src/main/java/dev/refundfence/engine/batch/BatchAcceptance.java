@@ -230,7 +230,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         switch (intake.acceptBatchLine(sql, toRefundRequest(line), requester, confirmedMinor)) {
             case AcceptAnswer.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
-            case AcceptAnswer.AlreadyAccepted own when batch.getId().equals(own.refund().batchId()) -> {}
+            case AcceptAnswer.AlreadyAccepted own
+            when batch.getId().equals(own.refund().batchId()) -> {}
             case AcceptAnswer.AlreadyAccepted known -> line.storeKnown(sql);
             case AcceptAnswer.Conflict conflict ->
                 line.storeRefused(sql, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);

@@ -447,7 +447,6 @@ public final class LockedOutflow {
                 || !was.fingerprint().equals(is.fingerprint())
                 || was.isReversedButContradicted() != is.isReversedButContradicted()
                 || was.status().isOverdue() != is.status().isOverdue()
-                
                 || !Objects.equals(rowAsLocked.getBookedAt(), row.getBookedAt());
         // An outflow that has moved or changed its amount is treated as a new one, so that operators' earlier decisions
         // about it no longer apply.
@@ -458,7 +457,7 @@ public final class LockedOutflow {
             row.setCountedAt(now);
             row.setReversedAt(null);
         }
-        if (is.isConfirmed() && (!was.isConfirmed()  || isNew)) {
+        if (is.isConfirmed() && (!was.isConfirmed() || isNew)) {
             row.setConfirmedAt(now);
         }
         if (was.lowersBalance() && !is.lowersBalance()) {
@@ -512,7 +511,6 @@ public final class LockedOutflow {
             payment.markForRecount();
         }
     }
-
 
     private void keepEarliestCreationTime(@Nullable Instant time) {
         if (time != null && time.isBefore(Objects.requireNonNullElse(row.getCreatedNoLaterThan(), now))) {

@@ -18,7 +18,6 @@ import dev.refundfence.provider.PaymentHint;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.WebhookMessage;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -80,7 +79,6 @@ public final class Outflows {
                 PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds),
                 PaymentTables.isPayment(caller, paymentId).not());
     }
-
 
     /** A provider may have two ids for a payment. If a settlement line gives only one, the payment may be registered under the other. */
     static boolean mayLackSecondPaymentId(ReportSource source, List<String> providerPaymentIds) {

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import dev.refundfence.engine.types.ProposalStatus;
-
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.OperatorActions.Action;

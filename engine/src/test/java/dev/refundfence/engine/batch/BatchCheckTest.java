@@ -27,7 +27,6 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;

@@ -8,7 +8,6 @@ import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
-import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.NEEDS_PERSON;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.provider.ReviewReason.INSUFFICIENT_BALANCE;
@@ -60,7 +59,9 @@ class BatchProviderKindsTest {
         topUp();
 
         assertThat(shop.sends()).isEqualTo(isCancelled ? 1 : 2);
-        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(isCancelled ? LineResult.Outcome.CANCELLED : PAID);
+        assertThat(shop.lines(id))
+                .extracting(LineResult::outcome)
+                .containsExactly(isCancelled ? LineResult.Outcome.CANCELLED : PAID);
     }
 
     // As at Mollie.

@@ -407,7 +407,9 @@ class BatchRunTest {
 
         assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
         assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
-        assertThat(shop.batch(id).unhandledLines()).as("lines offered for another check").isZero();
+        assertThat(shop.batch(id).unhandledLines())
+                .as("lines offered for another check")
+                .isZero();
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {

@@ -135,8 +135,7 @@ class RepeatedLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void confirmed_line_has_seen_only_the_providers_total_at_the_preview(
-            boolean hasMore) {
+    void confirmed_line_has_seen_only_the_providers_total_at_the_preview(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {
@@ -147,7 +146,7 @@ class RepeatedLinesTest {
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
         shop.sendTo(dashboard);
         long id = shop.checked(CALLER, List.of(carrying("part", "order-1", ACCOUNT, 2_000L)));
-        
+
         if (hasMore) {
             dashboard.make(null, 1_000);
         }

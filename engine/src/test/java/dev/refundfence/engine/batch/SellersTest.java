@@ -1,7 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -30,6 +28,7 @@ import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.ProviderContract;

@@ -1,9 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import dev.refundfence.engine.StoreFixture;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static dev.refundfence.engine.StoreFixture.ACCOUNT;
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
@@ -35,6 +31,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
@@ -108,7 +105,8 @@ class UnpaidLinesTest {
     @CsvSource({"paid_another_way, already_paid", "cancelled, rejected"})
     void a_refund_that_operators_have_settled_has_no_successor(String state, String code) {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
-        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code + "' WHERE operation_key = 'k-1'");
+        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code
+                + "' WHERE operation_key = 'k-1'");
 
         assertThat(shop.lines(shop.checkedAgain(id, ANN)))
                 .extracting(LineResult::key)

@@ -5,13 +5,10 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -20,7 +17,6 @@ import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
 import dev.refundfence.refund.CancelAnswer.Cancelled;
 import dev.refundfence.refund.CancelAnswer.Closed;
 import dev.refundfence.refund.CancelAnswer.InProgress;
-import dev.refundfence.refund.CancelAnswer.NotFound;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -53,7 +49,6 @@ class CancellationsTest {
     private static CancelAnswer cancel(long job) {
         return store.cancels.cancel(key(job));
     }
-
 
     @Test
     void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {

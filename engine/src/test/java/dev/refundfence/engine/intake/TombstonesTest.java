@@ -2,33 +2,20 @@ package dev.refundfence.engine.intake;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ValidRefundRequest;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.Tag;
-
-import java.util.function.Supplier;
-
-import dev.refundfence.engine.StoreFixture;
-
-import dev.refundfence.refund.RefundState;
-
-import dev.refundfence.engine.db.Paused;
-
-import dev.refundfence.engine.db.PausePoint;
-
-import java.util.concurrent.CompletableFuture;
-
-import dev.refundfence.refund.ClaimAnswer;
-
-import dev.refundfence.refund.CancelAnswer;
-
 import dev.refundfence.engine.Blocked;
-
-import org.junit.jupiter.api.AutoClose;
-
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.PausePoint;
+import dev.refundfence.engine.db.Paused;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A cancel that overtakes its request still stops the refund. */
 @Tag("service")

@@ -389,7 +389,7 @@ class ApprovalsTest {
         String payment = store.payment(10_000, amount.currency());
         ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
         Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
- return ((AcceptAnswer.Accepted) intake.accept(request, requester))
+        return ((AcceptAnswer.Accepted) intake.accept(request, requester))
                 .refund()
                 .jobId();
     }

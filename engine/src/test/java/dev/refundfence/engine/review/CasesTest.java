@@ -1,6 +1,5 @@
 package dev.refundfence.engine.review;
 
-import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
 import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,14 +10,9 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.Fence;
-import java.util.Collections;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** When other money beside a refund of 15.00 EUR is a case. */
 @Tag("service")

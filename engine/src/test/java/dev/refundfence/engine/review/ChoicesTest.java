@@ -2,7 +2,6 @@ package dev.refundfence.engine.review;
 
 import static dev.refundfence.engine.review.ReviewFixture.obstacle;
 import static dev.refundfence.engine.types.Resolution.ACCEPT_DIFFERENCE;
-import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_OUTFLOW;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;

@@ -7,7 +7,6 @@ import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
 import static dev.refundfence.engine.types.Resolution.LOOK_UP_AGAIN;
 import static dev.refundfence.engine.types.Resolution.PAID_ANOTHER_WAY;
-import static dev.refundfence.engine.types.Resolution.SEND_AGAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.NextAction;
@@ -138,7 +137,9 @@ public class PaidAnotherWayTest {
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("by key"));
 
         Fence send = store.claimed(job);
-        assertThat(store.begin(send, NextAction.SEND)).extracting("reason").isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED);
+        assertThat(store.begin(send, NextAction.SEND))
+                .extracting("reason")
+                .isEqualTo(StopReason.OTHER_MONEY_UNCONFIRMED);
         store.writes.write(send);
         assertThat(desk.reasons()).containsExactly("transfer_unapproved");
 

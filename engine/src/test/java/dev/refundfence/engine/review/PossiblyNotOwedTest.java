@@ -24,7 +24,7 @@ class PossiblyNotOwedTest {
     private final StoreFixture store = StoreFixture.shared();
 
     @ParameterizedTest
-    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true",  "INSUFFICIENT_BALANCE, false"})
+    @CsvSource({"REFUSAL_UNCLEAR, true", "NOT_CAPTURED, true", "INSUFFICIENT_BALANCE, false"})
     void no_transfer_is_offered_but_the_refund_can_be_ended(ReviewReason reason, boolean isDoubtful) {
         var refused = store.refused();
         store.write(refused, new Decision.ManualReview(reason, Decision.Explanation.because("refused")));

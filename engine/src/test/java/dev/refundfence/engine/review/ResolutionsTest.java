@@ -3,7 +3,6 @@ package dev.refundfence.engine.review;
 import static dev.refundfence.engine.review.ReviewFixture.obstacle;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.types.Resolution.ALREADY_PAID;
-import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_NOTHING_MOVED;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static dev.refundfence.engine.types.Resolution.DISMISS_OUTFLOW;
@@ -14,7 +13,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
@@ -234,7 +232,6 @@ class ResolutionsTest {
     @CsvSource({
         "CONFIRM_SUCCEEDED, , confirm_succeeded needs provider_refund_id",
         "SEND_AGAIN, pr-1, send_again does not take provider_refund_id",
-        
         "RECORD_TRANSFER, , resolution: record_transfer is about a payment"
     })
     void proposal_with_the_wrong_details_names_the_field(Resolution resolution, String id, String message) {

@@ -10,7 +10,6 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;

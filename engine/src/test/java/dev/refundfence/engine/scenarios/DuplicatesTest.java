@@ -2,40 +2,24 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.refund.ValidRefundRequest;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.Tag;
-
 import dev.refundfence.engine.StoreFixture;
-
-import dev.refundfence.provider.ReviewReason;
-
-import dev.refundfence.engine.review.Resolutions;
-
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-
-import dev.refundfence.engine.types.Resolution;
-
-import dev.refundfence.engine.types.Requester;
-
-import dev.refundfence.refund.RefundState;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import java.util.List;
-
-import org.junit.jupiter.params.provider.EnumSource;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import dev.refundfence.engine.review.Approver;
-
-import dev.refundfence.refund.AcceptAnswer;
-
+import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The duplicate rule, from the request to the money at the provider. */
 @Tag("service")

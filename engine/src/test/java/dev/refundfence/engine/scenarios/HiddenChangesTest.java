@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.inbox.OutflowLookUps;
-import dev.refundfence.engine.review.ProposalDetails;
-import dev.refundfence.engine.review.rules.Proposal.Details;
-import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;

@@ -1,37 +1,28 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.provider.SettlementLine;
-
-import dev.refundfence.provider.ProviderOutcome;
-
-import dev.refundfence.provider.PaymentRead;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
-import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that arrives or comes back after a decision or a proof. */
 @Tag("service")
@@ -237,7 +228,7 @@ class LateMoneyTest extends ReadablePayment {
         turn(books.accept(3_000));
 
         assertThat(provider.refunds).isEmpty();
- assertThat(books.entries()).contains("confirmed 3000");
+        assertThat(books.entries()).contains("confirmed 3000");
     }
 
     @ParameterizedTest
@@ -261,7 +252,6 @@ class LateMoneyTest extends ReadablePayment {
         proposeToAcceptCases();
         assertThat(books.cases()).containsExactly("not_paid_after_all");
         refundInDashboard();
-        
 
         assertThat(books.cases()).isEmpty();
     }
@@ -339,9 +329,8 @@ class LateMoneyTest extends ReadablePayment {
 
     private void closeAsAlreadyPaid(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
-        
+
         assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.NONE))
                 .isInstanceOf(ResolutionAnswer.Applied.class);
     }
-
 }

@@ -2,36 +2,22 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.Tag;
-
-import dev.refundfence.engine.review.Resolutions;
-
-import dev.refundfence.engine.review.rules.ResolutionAnswer;
-
-import dev.refundfence.engine.types.Resolution;
-
-import dev.refundfence.refund.RefundState;
-
-import dev.refundfence.provider.ProviderOutcome;
-
-import dev.refundfence.provider.PaymentRead;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import dev.refundfence.engine.types.OutflowKind;
-
 import dev.refundfence.core.Money;
-
-import java.util.List;
-
-import dev.refundfence.provider.Dispute;
-
+import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
+import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
+import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.RefundState;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A manual payout passes the gate, after a fresh read of the payment. */
 @Tag("service")

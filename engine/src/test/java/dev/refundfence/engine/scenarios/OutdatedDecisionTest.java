@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;

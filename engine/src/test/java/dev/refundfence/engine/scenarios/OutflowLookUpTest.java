@@ -102,7 +102,7 @@ class OutflowLookUpTest {
 
         asked.clear();
 
- books.lookUp();
+        books.lookUp();
 
         assertThat(asked).containsExactly(way);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
@@ -180,7 +180,7 @@ class OutflowLookUpTest {
 
         asked.clear();
 
- assertThat(books.lookUp()).isTrue();
+        assertThat(books.lookUp()).isTrue();
 
         assertThat(asked).isEmpty();
     }

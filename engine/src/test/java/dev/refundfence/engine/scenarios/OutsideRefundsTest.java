@@ -22,10 +22,8 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.Fence;
-import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -250,7 +248,6 @@ class OutsideRefundsTest {
         books.tell(provider.event(refund, Form.FULL));
         return refund;
     }
-
 
     private ResolutionAnswer confirm(long job, String id) {
         return books.resolve(job, Resolution.CONFIRM_SUCCEEDED, Proposal.Details.forConfirmSucceeded(id, null));

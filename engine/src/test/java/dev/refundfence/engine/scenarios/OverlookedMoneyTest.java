@@ -9,7 +9,6 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;

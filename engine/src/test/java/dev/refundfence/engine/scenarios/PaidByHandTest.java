@@ -1,43 +1,30 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.provider.SettlementLine;
-
-import dev.refundfence.engine.review.Resolutions;
-
-import dev.refundfence.provider.Reply;
-
-import dev.refundfence.provider.ProviderEvent;
-
-import dev.refundfence.engine.intake.PaymentIntake;
-
-import dev.refundfence.engine.books.Payment;
-
-import dev.refundfence.core.Money;
-
-import dev.refundfence.provider.ProviderOutcome.Declined;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.engine.review.ProposalDetails;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.intake.PaymentIntake;
+import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.StopReason;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Support pays one of our refunds in the dashboard, so the gate has not seen it. */
 @Tag("service")
@@ -213,7 +200,6 @@ class PaidByHandTest extends ReadablePayment {
 
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
     }
-
 
     private DashboardProvider.Refund payByHand(long job, long minor) {
         var made = provider.make(store.rows.job(job).getProviderKey(), minor);

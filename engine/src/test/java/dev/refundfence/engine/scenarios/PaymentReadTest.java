@@ -1,21 +1,12 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.provider.ProviderGateway.ProviderResult;
-
-import dev.refundfence.provider.ProviderGateway.PaymentResult;
-
-import org.junit.jupiter.params.ParameterizedTest;
-
-import dev.refundfence.engine.scenarios.DashboardProvider.Form;
-
-import org.junit.jupiter.params.provider.CsvSource;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
@@ -23,6 +14,8 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.Reply;
@@ -39,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A payment of 100.00 EUR at a provider that must be asked about it before a send. */
 @Tag("service")

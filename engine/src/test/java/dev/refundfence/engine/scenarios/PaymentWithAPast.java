@@ -1,7 +1,5 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.engine.types.Requester;
-
 import static dev.refundfence.engine.StoreFixture.LEDGER;
 import static dev.refundfence.engine.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,6 +16,7 @@ import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
@@ -161,7 +160,8 @@ abstract class PaymentWithAPast {
         var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
         return requests.accept(
-                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), Requester.SHOP);
+                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried),
+                Requester.SHOP);
     }
 
     AcceptAnswer askHavingSeen(String name, long minor, long seenMinor) {
@@ -176,7 +176,8 @@ abstract class PaymentWithAPast {
     private AcceptAnswer ask(String name, long minor, boolean all, Long seenMinor) {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
         return requests.accept(
-                new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor), Requester.SHOP);
+                new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor),
+                Requester.SHOP);
     }
 
     long accepted(String name, long minor) {

@@ -225,7 +225,6 @@ abstract class ReadablePayment {
                 new Proposal(payment, standing.version(), resolution, ProposalDetails.ofOutflow(id), grounds, "ann"));
     }
 
-
     Proposal transferOf(long minor) {
         var payment = new Subject.OfPayment(SHOP, provider.name);
         return new Proposal(

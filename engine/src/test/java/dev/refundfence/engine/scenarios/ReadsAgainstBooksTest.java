@@ -10,12 +10,9 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A read of a payment is compared with our books, and counts only if no report has overtaken it. */
 @Tag("service")

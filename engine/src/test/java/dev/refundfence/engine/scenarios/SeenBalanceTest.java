@@ -1,11 +1,8 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;

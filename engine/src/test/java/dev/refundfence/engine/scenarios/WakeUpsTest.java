@@ -1,15 +1,13 @@
 package dev.refundfence.engine.scenarios;
 
-import dev.refundfence.core.Money;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
@@ -24,7 +22,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -58,8 +55,8 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
         refusal = null;
- turn(job);
- assertThat(provider.refunds).isEmpty();
+        turn(job);
+        assertThat(provider.refunds).isEmpty();
 
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
@@ -176,7 +173,8 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        books.show(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(OnePayment.CAPTURED, "EUR"), null));
+        books.show(new Dispute(
+                "dp", List.of(provider.name), Dispute.Status.LOST, new Money(OnePayment.CAPTURED, "EUR"), null));
 
         assertThat(turn(job)).isEqualTo("paid_another_way");
     }
@@ -242,7 +240,7 @@ class WakeUpsTest extends ReadablePayment {
         long job = books.accept(3_000);
         var reported = provider.make(null, 3_000);
         unlisted = 1;
- books.tell(provider.event(reported, DashboardProvider.Form.FULL));
+        books.tell(provider.event(reported, DashboardProvider.Form.FULL));
         assertThat(turn(job)).isEqualTo("ready");
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
 

@@ -1,32 +1,19 @@
 package dev.refundfence.engine.settlement;
 
-import dev.refundfence.engine.review.PaidAnotherWayTest;
-
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import org.junit.jupiter.api.Test;
-
-import org.junit.jupiter.api.Tag;
-
-import dev.refundfence.engine.StoreFixture;
-
-
-
-import dev.refundfence.provider.SettlementLine;
-
-import dev.refundfence.refund.RefundState;
-
 import dev.refundfence.core.Money;
-
-import java.util.List;
-
-import java.time.Duration;
-
-import org.junit.jupiter.api.AutoClose;
-
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.review.PaidAnotherWayTest;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.provider.SettlementLine.Status;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A refund has come back, and operators have then paid the customer by bank transfer. */
 @Tag("service")
@@ -70,7 +57,16 @@ class ReturnedRefundTest {
     private Statement statementOf(SettlementLine... lines) {
         var files = new SettlementFiles(store.transactions);
         var content = new SettlementFile.Content(
-                StoreFixture.LEDGER, StoreFixture.ACCOUNT, "0".repeat(64), "plain", "day.csv", lines.length, null, null, null, null);
+                StoreFixture.LEDGER,
+                StoreFixture.ACCOUNT,
+                "0".repeat(64),
+                "plain",
+                "day.csv",
+                lines.length,
+                null,
+                null,
+                null,
+                null);
         SettlementFile file = files.beginUpload(content, "ann");
         files.addLines(file.id(), 0, List.of(lines));
         files.markStored(file.id());

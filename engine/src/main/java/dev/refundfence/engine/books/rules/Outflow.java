@@ -131,7 +131,6 @@ public record Outflow(
                 && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
     }
 
-
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
     boolean isDismissedButShownPaid() {
         return !lowersBalance()
