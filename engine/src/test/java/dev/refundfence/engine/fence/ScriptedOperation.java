@@ -22,7 +22,6 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -67,8 +66,7 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     }
 
     private String begin(Operation.Holder holder) {
-        BeginAnswer answer = session.calls.begin(
-                fence(holder), kind(holder), PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        BeginAnswer answer = StoreFixture.begin(session.calls, fence(holder), kind(holder));
         return AnswerWord.of(answer);
     }
 

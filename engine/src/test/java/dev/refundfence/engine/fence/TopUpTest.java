@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
@@ -25,7 +26,6 @@ import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.OutcomeKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ParsedRefund;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Declined;
@@ -44,6 +44,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A top-up sends each waiting refund once more, and under a new provider key only if nothing can be paid under the old one. */
@@ -272,17 +273,15 @@ class TopUpTest {
         assertThat(key(job)).isEqualTo(first);
     }
 
-    @Test
-    void money_that_has_left_the_payment_meanwhile_stops_the_released_refund() {
-        long job = waiting(failed("pr-1"));
-        List<String> payment = List.of("debit-" + store.rows.job(job).getPaymentId());
-        Reports.prove(
-                store,
-                new ReportedRefund("by-hand", payment, new Money(1_500, "EUR"), ReportedRefund.Status.SUCCEEDED));
+    @ParameterizedTest
+    @CsvSource({"1500, true", "1500, false", "1000, true"})
+    void top_up_does_not_send_a_refund_that_support_has_replaced(long replacedMinor, boolean wasDeclined) {
+        long job = waiting(wasDeclined ? NO_MONEY : failed("pr-1"));
+        Reports.dashboardRefund(store, store.rows.job(job).getPaymentId(), replacedMinor);
         release();
 
         Fence sender = store.claimed(job);
-        assertThat(begin(sender, SEND)).isInstanceOf(BeginAnswer.Refused.class);
+        assertThat(begin(sender, SEND)).satisfies(AnswerWord.stoppedBy(StopReason.POSSIBLE_DUPLICATE));
         writes.write(sender);
 
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.POSSIBLE_DUPLICATE);
@@ -345,7 +344,7 @@ class TopUpTest {
     }
 
     private BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request of " + send.providerKey());
+        return StoreFixture.begin(calls, fence, kind);
     }
 
     private void topUp() {
