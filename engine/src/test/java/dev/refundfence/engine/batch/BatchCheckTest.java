@@ -34,7 +34,6 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -223,10 +222,10 @@ class BatchCheckTest {
     }
 
     @Test
-    void an_old_refund_that_is_found_after_the_check_sets_no_line_aside() {
+    void small_refund_after_the_check_does_not_stop_the_line() {
         String payment = shop.store.payment();
         long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
-        refundInDashboard(payment, 500, Instant.parse("2020-01-01T00:00:00Z"));
+        refundInDashboard("debit-" + payment, 500);
 
         shop.start(id, CALLER);
         shop.runAndSend();
@@ -239,8 +238,7 @@ class BatchCheckTest {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
         shop.runAndSend();
-        refundInDashboard(payment, 2_000, null);
-        refundInDashboard(payment, 1_000, null);
+        refundInDashboard("debit-" + payment, 2_000, 1_000);
 
         long corrected = shop.approved(List.of(line("a", payment, 3_000L)));
         shop.runAndSend();
@@ -255,8 +253,7 @@ class BatchCheckTest {
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
         shop.runAndSend();
-        refundInDashboard("1", 2_000, null);
-        refundInDashboard("1", 1_000, null);
+        refundInDashboard("debit-1", 2_000, 1_000);
 
         shop.start(shop.checked(CALLER, List.of(line("b", "order-1", 3_000L))), CALLER);
         shop.runAndSend();
@@ -264,17 +261,6 @@ class BatchCheckTest {
         assertThat(shop.payouts("b")).isZero();
     }
 
-    /** Of the payment that the provider knows as {@code debit-} and this suffix. */
-    private void refundInDashboard(String suffix, long minor, Instant madeBy) {
-        Reports.prove(
-                shop.store,
-                new ReportedRefund(
-                        "re-" + suffix + "-" + minor,
-                        List.of("debit-" + suffix),
-                        new Money(minor, "EUR"),
-                        ReportedRefund.Status.SUCCEEDED,
-                        madeBy));
-    }
 
     private static List<BatchLine.Request> linesForAll(int count) {
         return IntStream.rangeClosed(1, count)
