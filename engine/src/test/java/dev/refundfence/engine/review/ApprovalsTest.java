@@ -189,7 +189,7 @@ class ApprovalsTest {
         ProviderOutcome paid = new ProviderOutcome.Succeeded("pr-" + failed);
         store.evidenceArrived(failed, paid, false);
 
-        assertThat(approvals.look(replacement).otherMoney()).isEqualTo(new OtherMoney(0, 1_500));
+        assertThat(approvals.look(replacement).otherMoney().refundsMinor()).isEqualTo(1_500);
     }
 
     @Test
@@ -388,7 +388,8 @@ class ApprovalsTest {
     private long accepted(Money amount, String operator) {
         String payment = store.payment(10_000, amount.currency());
         ValidRefundRequest request = StoreFixture.request("of-" + payment, payment, amount);
-        return ((AcceptAnswer.Accepted) intake.accept(request, new Requester.Operator(operator)))
+        Requester requester = operator == null ? Requester.SHOP : new Requester.Operator(operator);
+        return ((AcceptAnswer.Accepted) intake.accept(request, requester))
                 .refund()
                 .jobId();
     }

@@ -100,6 +100,8 @@ class OutflowLookUpTest {
         long job = comesBack();
         assertThat(books.balance().refundedMinor()).isEqualTo(3_000);
 
+        asked.clear();
+
         books.lookUp();
 
         assertThat(asked).containsExactly(way);
@@ -175,6 +177,8 @@ class OutflowLookUpTest {
     void our_own_pending_refund_is_polled_only_by_its_claims() {
         sendsEndAs = Status.PENDING;
         books.turn(books.accept(3_000));
+
+        asked.clear();
 
         assertThat(books.lookUp()).isTrue();
 

@@ -6,6 +6,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.review.rules.Proposal;
+import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
@@ -13,6 +14,8 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentRead.RefundCoverage;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ProviderGateway.PaymentResult;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.Reply;
@@ -29,6 +32,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A payment of 100.00 EUR at a provider that must be asked about it before a send. */
 @Tag("service")
@@ -135,13 +140,14 @@ class PaymentReadTest {
         assertThat(store.rows.job(job).getFirstSentAt()).isNull();
     }
 
-    @Test
-    void a_lost_dispute_that_only_the_read_shows_is_booked_and_fails_the_refund() {
-        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(500, "EUR"), null));
+    @ParameterizedTest
+    @CsvSource({"500, succeeded", "1500, manual_review possible_duplicate", "10000, paid_another_way dispute_lost"})
+    void lost_dispute_that_only_the_read_shows_is_external_money(long lostMinor, String result) {
+        disputes.add(new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, new Money(lostMinor, "EUR"), null));
 
-        assertThat(turn(books.accept(3_000))).isEqualTo("failed dispute_lost");
-        assertThat(books.balance().refundableMinor()).isEqualTo(9_500);
-        assertThat(provider.refunds).isEmpty();
+        assertThat(turn(books.accept(3_000))).isEqualTo(result);
+        assertThat(books.balance().outsideMinor()).isEqualTo(lostMinor);
+        assertThat(provider.refunds).hasSize(result.equals("succeeded") ? 1 : 0);
     }
 
     @Test
@@ -149,9 +155,9 @@ class PaymentReadTest {
         answer = shown(9_000, "its numbers are not confirmed", RefundCoverage.EXPLAINED);
         long job = books.accept(3_000);
 
-        assertThat(turn(job)).isEqualTo("manual_review captured_less");
+        assertThat(turn(job)).isEqualTo("manual_review check_payment");
         sendAgain(job);
-        assertThat(turn(job)).isEqualTo("manual_review payment_unsupported");
+        assertThat(turn(job)).isEqualTo("manual_review check_payment");
         assertThat(provider.refunds).isEmpty();
         sendAgain(job);
         assertThat(turn(job)).isEqualTo("succeeded");

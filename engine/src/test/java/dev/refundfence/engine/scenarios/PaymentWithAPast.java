@@ -16,6 +16,7 @@ import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.scenarios.DashboardProvider.Form;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.PaymentReadException;
@@ -159,7 +160,8 @@ abstract class PaymentWithAPast {
         var key = new RefundKey(carried == null ? SHOP : carried.caller(), new OperationKey(key(name)));
         String paymentId = carried == null ? id : carried.paymentId();
         return requests.accept(
-                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried), null);
+                new ValidRefundRequest(key, paymentId, euros(minor), ValidRefundRequest.Extras.NONE, carried),
+                Requester.SHOP);
     }
 
     AcceptAnswer askHavingSeen(String name, long minor, long seenMinor) {
@@ -175,7 +177,7 @@ abstract class PaymentWithAPast {
         var key = new RefundKey(SHOP, new OperationKey(key(name)));
         return requests.accept(
                 new ValidRefundRequest(key, id, euros(minor), ValidRefundRequest.Extras.NONE, null, all, seenMinor),
-                null);
+                Requester.SHOP);
     }
 
     long accepted(String name, long minor) {

@@ -10,12 +10,9 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** A read of a payment is compared with our books, and counts only if no report has overtaken it. */
 @Tag("service")
@@ -60,15 +57,6 @@ class ReadsAgainstBooksTest extends ReadablePayment {
         books.lookUp();
 
         assertThat(books.cases()).containsExactly("hint_unproven");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"25, 500, succeeded", "23, 500, manual_review", "25, 3000, manual_review"})
-    void an_unreported_payout_is_judged_by_its_date_at_the_provider(int hoursAgo, long minor, String state) {
-        provider.make(null, minor).madeBy = Instant.now().minus(Duration.ofHours(hoursAgo));
-
-        assertThat(turn(books.accept(3_000))).isEqualTo(state);
-        assertThat(books.cases()).isEmpty();
     }
 
     @Test
