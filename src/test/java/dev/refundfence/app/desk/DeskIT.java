@@ -117,8 +117,7 @@ class DeskIT {
                         .unfold("Not possible now")
                         .assertAccessible()
                         .text())
-                .contains(
-                        "Possibly paid already", "for desk-anew €8.00", "Not possible now Pay it another way");
+                .contains("Possibly paid already", "for desk-anew €8.00", "Not possible now Pay it another way");
         decide(ann, "Both are owed", SAVE);
         bob.open(scene.page("refund", "desk-both")).press("Approve: owe €15.00");
         ann.open(scene.page("refund", "desk-both")).unfold("Record a payment by another way");
