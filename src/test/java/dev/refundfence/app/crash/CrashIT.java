@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Injects faults at the pause points of every step, with two real application processes. Each run takes a random sample of the cells.
- * {@code -Dcrash.cells=235} sets its size, {@code -Dcrash.seed=7} repeats an earlier sample, and {@code -Dcrash.only='complete.*STALL'}
+ * {@code -Dcrash.cells=300} sets its size, {@code -Dcrash.seed=7} repeats an earlier sample, and {@code -Dcrash.only='complete.*STALL'}
  * samples only the cells whose line matches.
  */
 @Tag("service")

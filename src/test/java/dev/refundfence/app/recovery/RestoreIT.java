@@ -301,7 +301,10 @@ class RestoreIT {
         } else if (reason.equals("hint_unproven")) {
             long outflow = Long.parseLong(
                     installation.query("SELECT id FROM outflows WHERE reference = '" + paidAtAdyen.getFirst() + "'"));
-            resolve(review, "/payments/" + subject, Map.of("resolution", "confirm_outflow", "outflow", outflow));
+            // The list has the version of the case's refund, but this decision is about the payment.
+            JsonNode payment =
+                    installation.operators.get("/payments/" + subject).body();
+            resolve(payment, "/payments/" + subject, Map.of("resolution", "confirm_outflow", "outflow", outflow));
         } else {
             resolve(
                     review,
@@ -311,10 +314,10 @@ class RestoreIT {
     }
 
     /** One operator proposes, and the other approves. If the facts change meanwhile, the review stays listed for another try. */
-    private void resolve(JsonNode review, String path, Map<String, Object> decision) {
+    private void resolve(JsonNode shown, String path, Map<String, Object> decision) {
         OperatorProbe operators = installation.operators;
         Map<String, Object> body = new HashMap<>(decision);
-        body.putAll(Map.of("version", review.required("version"), "evidence", "ticket 4711", "reason", "restore"));
+        body.putAll(Map.of("version", shown.required("version"), "evidence", "ticket 4711", "reason", "restore"));
         Response response = operators.post(
                 installation.stack.operators().first(),
                 path + "/resolutions",
@@ -322,8 +325,7 @@ class RestoreIT {
         if (response.text("status").equals("awaiting_approval")) {
             response = operators.answer(response, operators.effectOf(response));
         }
-        System.out.println(
-                "review " + review.required("reason") + " at " + path + ": " + decision + ": " + response.body());
+        System.out.println("review at " + path + ": " + decision + ": " + response.body());
         if (!response.text("code").equals("review_changed")) {
             assertThat(response.text("status")).as("%s", response.body()).isEqualTo("applied");
         }
