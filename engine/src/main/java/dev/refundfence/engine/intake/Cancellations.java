@@ -64,7 +64,7 @@ public final class Cancellations {
                 OperatorActions.record(
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
-            return cancel(refund, unsent -> CancelRule.cancel(unsent, operator));
+            return cancel(refund, unsent -> CancelRule.cancelAsOperator(unsent, operator));
         });
     }
 

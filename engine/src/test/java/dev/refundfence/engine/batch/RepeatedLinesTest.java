@@ -75,21 +75,48 @@ class RepeatedLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_confirmed_line_needs_no_review_and_opens_no_case_for_what_has_left_since_its_first_upload(
-            boolean byOperator) {
+    void confirmed_line_has_seen_its_preview(boolean byOperator) {
         String payment = shop.store.payment();
-        long first = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
-        shop.start(first, BOB);
         refundInDashboard(payment, "part", 2_000);
+        long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+
+        shop.confirm(id, byOperator ? BOB : CALLER);
         shop.runAndSend();
 
-        long again = shop.checkedAgain(first, byOperator ? ANN : CALLER);
-        assertThat(shop.lines(again)).extracting(LineResult::code).containsExactly("may_be_paid");
-        shop.confirm(again, byOperator ? BOB : CALLER);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
         assertThat(books(payment).cases()).isEmpty();
+    }
+
+    @Test
+    void line_for_all_has_seen_its_preview() {
+        String payment = shop.store.payment();
+        refundInDashboard(payment, "part", 6_000);
+        long id = shop.approved(List.of(line("rest", payment, null)));
+
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+        assertThat(books(payment).cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refund_between_preview_and_start_stops_the_line(boolean byShop) {
+        String payment = shop.store.payment();
+        long id = shop.checked(ANN, List.of(line("a", payment, 1_500L)));
+        if (byShop) {
+            shop.store.accepted(payment);
+            shop.runAndSend();
+        } else {
+            refundInDashboard(payment, "by-support", 1_500);
+        }
+
+        shop.confirm(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
+        assertThat(shop.payouts("a")).isZero();
     }
 
     @Test
@@ -108,8 +135,7 @@ class RepeatedLinesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void the_refunds_that_are_found_before_the_send_are_covered_up_to_the_sum_that_the_provider_showed(
-            boolean hasMore) {
+    void confirmed_line_has_seen_only_the_providers_total_at_the_preview(boolean hasMore) {
         var dashboard = new DashboardProvider(ACCOUNT) {
             @Override
             public ProviderContract contract() {
@@ -120,15 +146,15 @@ class RepeatedLinesTest {
         shop.providers = new Providers(Map.of(LEDGER, dashboard));
         shop.sendTo(dashboard);
         long id = shop.checked(CALLER, List.of(carrying("part", "order-1", ACCOUNT, 2_000L)));
-        shop.store.asOwner("UPDATE batches SET created_at = created_at - INTERVAL 1 HOUR");
+
         if (hasMore) {
-            dashboard.make(null, 500);
+            dashboard.make(null, 1_000);
         }
 
         shop.confirm(id, CALLER);
         shop.runAndSend();
 
-        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 5_500 : 5_000);
+        assertThat(books("order-1").balance().outside()).isEqualTo(hasMore ? 6_000 : 5_000);
         assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(hasMore ? "possible_duplicate" : null);
         assertThat(dashboard.refunds).hasSize(2);
     }

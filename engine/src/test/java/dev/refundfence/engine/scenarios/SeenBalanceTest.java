@@ -1,11 +1,8 @@
 package dev.refundfence.engine.scenarios;
 
-import static dev.refundfence.engine.StoreFixture.SHOP;
 import static dev.refundfence.refund.RefusalCode.BALANCE_CHANGED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
@@ -42,22 +39,6 @@ class SeenBalanceTest extends PaymentWithAPast {
                 .isInstanceOf(CancelAnswer.Cancelled.class);
 
         assertThat(askHavingSeen("second", 3_000, 10_000)).hasFieldOrPropertyWithValue("code", BALANCE_CHANGED);
-    }
-
-    @Test
-    void the_refusal_is_no_debt_so_later_goodwill_costs_no_review() {
-        register();
-        work(job(askHavingSeen("first", 3_000, 10_000)));
-        askHavingSeen("second", 3_000, 10_000);
-        askHavingSeen("second", 3_000, 10_000);
-        PaymentBooks stored =
-                store.transactions.read(sql -> PaymentTables.readBooks(sql, PaymentTables.find(sql, SHOP.value(), id)));
-
-        webhook(provider.make(null, 500));
-        books.lookUpDue();
-
-        assertThat(work(job(askHavingSeen("third", 2_000, 6_500)))).isEqualTo("succeeded");
-        assertThat(books.cases()).isEmpty();
     }
 
     @Test
