@@ -1,5 +1,7 @@
 package dev.refundfence.app.cli;
 
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
@@ -31,7 +33,7 @@ final class Cancel extends PrintingCommand {
     public Integer call() {
         JsonNode response = caller == null
                 ? ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null)
-                : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", null);
+                : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", Map.of());
         return print(response, () -> {
             if (response.has("refund")) {
                 TextTables.printFields(out(), response.get("refund"));

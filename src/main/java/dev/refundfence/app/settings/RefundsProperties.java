@@ -2,7 +2,7 @@ package dev.refundfence.app.settings;
 
 import org.hibernate.validator.constraints.Range;
 
-import dev.refundfence.engine.db.Transactions;
+
 
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.signature.WebhookSecret;
@@ -74,7 +74,7 @@ public record RefundsProperties(
         @DurationMax(days = 36_500, message = RETENTION_RULE)
         Duration retention,
 
-        @DefaultValue("" + Transactions.DEFAULT_DUPLICATE_THRESHOLD_PERCENT)
+        @DefaultValue("50")
         @Range(min = 0, max = 100, message = "must be 0 to 100, for example 50")
         int duplicateThresholdPercent,
 

@@ -1,5 +1,29 @@
 package dev.refundfence.app.intake;
 
+import java.util.UUID;
+
+import java.time.Duration;
+
+import dev.refundfence.provider.ledger.LedgerContract;
+
+import dev.refundfence.engine.fence.FencedCalls;
+
+import dev.refundfence.core.OperationKey;
+
+import dev.refundfence.core.Caller;
+
+import dev.refundfence.core.RefundKey;
+
+import dev.refundfence.engine.fence.Claims;
+
+import dev.refundfence.engine.db.Transactions;
+
+import dev.refundfence.core.NextAction;
+
+import dev.refundfence.refund.Fence;
+
+import dev.refundfence.engine.StoreFixture;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
@@ -340,20 +364,18 @@ class IntakeTest {
     void refund_that_somebody_holds_or_that_was_sent_is_not_taken_back() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        fixture.sql
-                .sql("UPDATE refund_jobs SET state = 'running', attempt = 1, claim_id = UUID(),"
-                        + " lease_until = UTC_TIMESTAMP(6) + INTERVAL 20 SECOND WHERE operation_key = ?")
-                .param(name)
-                .update();
+        Transactions transactions = fixture.bean("transactions", Transactions.class);
+        Duration lease = Duration.ofSeconds(20);
+        Fence fence = new Claims(transactions, new Claims.Holder("worker", any -> lease), provider -> "default")
+                .claim(new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)), UUID.randomUUID(), null)
+                .fence();
         Response held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
         assertThat(held.brief()).isEqualTo("409 in_progress");
         assertThat(held.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
 
-        fixture.sql
-                .sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
-                .param(name)
-                .update();
+        var calls = new FencedCalls(transactions, provider -> LedgerContract.DEFAULT, provider -> "default", lease);
+        StoreFixture.begin(calls, fence, NextAction.SEND);
         assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
                 .isEqualTo("409 already_begun");
     }

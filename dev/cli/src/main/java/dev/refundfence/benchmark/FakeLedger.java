@@ -1,5 +1,7 @@
 package dev.refundfence.benchmark;
 
+import org.jspecify.annotations.Nullable;
+
 import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,12 +22,14 @@ final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
     static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
-    /** How long each measured design waits for this provider's reply. It is the most that fits Refund Fence's 30 s lease on a refund. */
+    /** How long each measured design waits for this provider's reply.  */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
+    private static final String DEBITS_PATH = "/ledger/v1/debits/";
     private static final Duration REPLY_DELAY = Duration.ofMillis(20);
 
     private final Map<String, String> receipts = new ConcurrentHashMap<>();
+    private final Map<String, String> receiptsByPayment = new ConcurrentHashMap<>();
     private final Map<String, Integer> timesPaid = new ConcurrentHashMap<>();
     private final Map<String, CountDownLatch> paidLatches = new ConcurrentHashMap<>();
     private final Set<String> paymentsToLeaveUnanswered = ConcurrentHashMap.newKeySet();
@@ -37,8 +41,31 @@ final class FakeLedger {
             return;
         }
         Thread.sleep(REPLY_DELAY);
-        String receipt = receipts.get(path.replace(LOOK_UP_PATH, ""));
-        BenchHttp.reply(exchange, receipt == null ? 404 : 200, receipt == null ? "{\"code\":\"not_found\"}" : receipt);
+        String body = read(path);
+        BenchHttp.reply(exchange, body == null ? 404 : 200, body == null ? "{\"code\":\"not_found\"}" : body);
+    }
+
+    /** A refund, a debit, or a debit's refunds; null if unknown. Only Refund Fence reads debits, which it does before each send. */
+    private @Nullable String read(String path) {
+        if (path.startsWith(DEBITS_PATH)) {
+            String payment = path.replace(DEBITS_PATH, "").replace("/refunds", "");
+            return "{\"items\":[" + receiptsByPayment.getOrDefault(payment, "") + "]}";
+        }
+        String id = path.replace(LOOK_UP_PATH, "");
+        return id.startsWith(Design.PRODUCT + "-") ? debit(id) : receipts.get(id);
+    }
+
+    private static String debit(String id) {
+        return BenchHttp.JSON
+                .createObjectNode()
+                .put("op", "DEBIT")
+                .put("status", "OK")
+                .put("tx_id", id)
+                .put("account_id", "wallet")
+                .put("amount_minor", BenchDatabase.CAPTURED_MINOR)
+                .put("currency", "EUR")
+                .put("refunded_minor", 0)
+                .toString();
     }
 
     private void pay(HttpExchange exchange) throws IOException, InterruptedException {
@@ -53,6 +80,7 @@ final class FakeLedger {
         // Payouts are counted by payment, so that a second refund under another idempotency key is a duplicate too.
         String payment = request.path("ref_tx").asString();
         timesPaid.merge(payment, 1, Integer::sum);
+        receiptsByPayment.put(payment, receipt);
         Thread.sleep(REPLY_DELAY);
         if (!paymentsToLeaveUnanswered.remove(payment)) {
             BenchHttp.reply(exchange, 201, receipt);

@@ -135,7 +135,10 @@ class ReviewController {
                 details, Objects.requireNonNull(refunds.find(key)).sentFields(), reviewState);
     }
 
-    /** Cancels a refund that cannot have been paid, whoever requested it, and returns it. Safe to repeat. */
+    /**
+     * Cancels a refund that cannot have been paid, whoever requested it, and returns it. Safe to repeat. Like every POST here, it needs
+     * {@code Content-Type: application/json}, although it has no fields.
+     */
     @PostMapping("/refunds/{caller}/{operationKey}/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
