@@ -18,7 +18,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
@@ -230,15 +229,17 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_differs_from_the_row_is_never_sent_and_goes_to_an_operator() {
+    void altered_request_is_never_sent() {
         Fence fence = store.held();
-        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
+        long job = fence.jobId();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
 
         worker.sendAndWrite(fence);
 
         assertThat(provider.requests()).isEmpty();
-        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
-        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.FIX_AND_RESEND);
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+        assertThat(store.rows.job(job).getPendingReason())
+                .isEqualTo("not sent: the stored request does not match the refund");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.refund;
 
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.OutflowStatus;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
@@ -53,7 +54,7 @@ final class SampleRefund {
     private final List<Observation> evidence = new ArrayList<>();
     private final List<Transition> transitions = new ArrayList<>();
     private final List<OutflowEntry> outflows = new ArrayList<>();
-    private final List<OutflowEntry> suspects = new ArrayList<>();
+    private final List<OutflowEntry> external = new ArrayList<>();
     private final List<ReviewState.StoredCase> cases = new ArrayList<>();
     private String providerRefundId;
     private String reviewReason;
@@ -84,6 +85,12 @@ final class SampleRefund {
         return new SampleRefund(RefundState.FAILED)
                 .with(refund -> refund.failureCode = code)
                 .after(TransitionCause.FAILED, code);
+    }
+
+    static SampleRefund paidAnotherWay(TransitionCause how) {
+        return new SampleRefund(RefundState.PAID_ANOTHER_WAY)
+                .with(refund -> refund.failureCode = how.word())
+                .after(how, null);
     }
 
     SampleRefund with(Consumer<SampleRefund> change) {
@@ -122,7 +129,7 @@ final class SampleRefund {
     }
 
     SampleRefund withOtherMoney(OutflowKind kind, long minor) {
-        suspects.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
+        external.add(outflow(kind, OutflowState.CONFIRMED, null, minor, null));
         return this;
     }
 
@@ -155,7 +162,7 @@ final class SampleRefund {
                 state.word(),
                 "send",
                 claims.size(),
-                state.isClosed() ? null : "a_raw_code",
+                state.isClosed() ? null : reviewReason == null ? "a_raw_code" : "the details of the review",
                 reviewReason,
                 failureCode,
                 PROVIDER_KEY,
@@ -177,15 +184,16 @@ final class SampleRefund {
                 hold == null ? null : hold.word(),
                 stopReason == null ? null : stopReason.word(),
                 null);
+        long externalMinor =
+                external.stream().mapToLong(OutflowEntry::countedMinor).sum();
         var standing = new ReviewState(
                 "v",
                 List.of(),
                 outflows,
-                new ReviewState.ExternalMoney(
-                        suspects,
-                        List.of(),
-                        suspects.stream().mapToLong(OutflowEntry::countedMinor).sum(),
-                        0),
+                new ReviewState.ExternalMoney(external, List.of(), externalMinor, 0),
+                DuplicateRule.isPossibleDuplicate(externalMinor, 1500, 50),
+                Math.max(0, 1500 - externalMinor),
+                false,
                 OtherMoney.NONE,
                 isDisputed,
                 List.of(),
