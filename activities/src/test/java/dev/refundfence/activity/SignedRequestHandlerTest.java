@@ -1,7 +1,5 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.refund.RefundState;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.StoreFixture;
@@ -9,6 +7,7 @@ import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.PaymentRequest;
 import dev.refundfence.workflow.contract.PaymentWorkflow.PaymentActivity;
@@ -95,7 +94,6 @@ class SignedRequestHandlerTest {
     void an_unknown_key_is_refused_and_leaves_no_row() {
         RefundRequest nobody = RefundRequest.keyOnly("shop", "nobody");
 
-        
         for (int asked = 0; asked < 2; asked++) {
             assertThat(steps.accept(nobody, false))
                     .isInstanceOfSatisfying(

@@ -1,15 +1,12 @@
 package dev.refundfence.app.cli;
 
-import java.util.Map;
-
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Option;
-
 import static dev.refundfence.app.cli.ApiClient.encode;
 
 import dev.refundfence.app.text.TextTables;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -17,7 +14,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,
-        description = "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
+        description =
+                "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
 final class Cancel extends PrintingCommand {
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")

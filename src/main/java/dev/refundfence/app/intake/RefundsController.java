@@ -300,7 +300,8 @@ class RefundsController {
      * @param state Always {@code cancelled}.
      * @param refund The cancelled refund. It is absent if no request with this key has arrived. If you expected one, check the key.
      */
-    record CancelResponse(String operationKey, String state, @Nullable RefundResponse refund) {}
+    record CancelResponse(
+            String operationKey, String state, @Nullable RefundResponse refund) {}
 
     private RefundResponse loadResponse(RefundKey key, boolean replayed) {
         RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");

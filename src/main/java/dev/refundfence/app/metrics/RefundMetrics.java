@@ -2,7 +2,6 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
@@ -93,7 +92,8 @@ class RefundMetrics implements Consumer<MetricEvent> {
                 increment("refund.calls.refused", "why", "superseded");
                 increment("refund.stale.attempts.blocked", "cause", "begin");
             }
-            case BeginAnswer.Refused refused -> increment("refund.calls.refused", "why", refused.reason().word());
+            case BeginAnswer.Refused refused ->
+                increment("refund.calls.refused", "why", refused.reason().word());
         }
     }
 

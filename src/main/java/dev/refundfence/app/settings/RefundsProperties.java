@@ -1,9 +1,5 @@
 package dev.refundfence.app.settings;
 
-import org.hibernate.validator.constraints.Range;
-
-
-
 import dev.refundfence.http.webhook.Webhook;
 import dev.refundfence.signature.WebhookSecret;
 import jakarta.validation.Valid;
@@ -19,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.hibernate.validator.constraints.Range;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +71,7 @@ public record RefundsProperties(
         @DurationMax(days = 36_500, message = RETENTION_RULE)
         Duration retention,
 
-        @DefaultValue("50")
-        @Range(min = 0, max = 100, message = "must be 0 to 100, for example 50")
+        @DefaultValue("50") @Range(min = 0, max = 100, message = "must be 0 to 100, for example 50")
         int duplicateThresholdPercent,
 
         @DefaultValue @Valid Db db,

@@ -37,7 +37,6 @@ class BatchOnABadDayIT {
     @AutoClose
     private final Shop shop = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
-
     @ParameterizedTest
     @ValueSource(strings = {"stripe", "adyen"})
     void all_pays_everything_after_a_file_with_a_tenth_was_cancelled(String provider) {

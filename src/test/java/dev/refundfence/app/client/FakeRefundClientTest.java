@@ -2,17 +2,14 @@ package dev.refundfence.app.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.client.Refund;
-
 import dev.refundfence.client.NewRefund;
-
-import org.junit.jupiter.api.Test;
-
+import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.Money;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** The test kit's fake passes the suite of the real clients. */
 class FakeRefundClientTest extends RefundClientSuite {

@@ -260,7 +260,7 @@ abstract class RefundClientSuite {
         assertThat(refusal(new NewRefund(id, id, new Money(3_000, "USD")))).isEqualTo("currency_mismatch");
 
         assertThat(refunds.status(id)).isEmpty();
-        
+
         assertThatThrownBy(() -> refunds.await(id, PATIENCE)).isInstanceOf(NoSuchElementException.class);
         assertThatThrownBy(() -> refunds.status("../payments")).isInstanceOf(IllegalArgumentException.class);
         assertThat(refunds.request(new NewRefund(id, id, euros(30)))).isEqualTo(new Acceptance.Accepted());

@@ -168,9 +168,8 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(engine)) {
             assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
                 String feature = engine.relativize(file).getName(0).toString();
-                String source = feature.equals("books")
-                        ? Files.readString(file).replace(WAKE_UPS, "")
-                        : Files.readString(file);
+                String source =
+                        feature.equals("books") ? Files.readString(file).replace(WAKE_UPS, "") : Files.readString(file);
                 assertThat(ENGINE_PACKAGE
                                 .matcher(source)
                                 .results()
@@ -182,8 +181,8 @@ class ArchitectureTest {
         slices().matching(ENGINE + ".(**)")
                 .should()
                 .beFreeOfCycles()
-.ignoreDependency(ENGINE + ".books.LockedPayment", WAKE_UPS)
-.check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
+                .ignoreDependency(ENGINE + ".books.LockedPayment", WAKE_UPS)
+                .check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
     }
 
     @Test

@@ -1,36 +1,24 @@
 package dev.refundfence.app.intake;
 
-import java.util.UUID;
-
-import java.time.Duration;
-
-import dev.refundfence.provider.ledger.LedgerContract;
-
-import dev.refundfence.engine.fence.FencedCalls;
-
-import dev.refundfence.core.OperationKey;
-
-import dev.refundfence.core.Caller;
-
-import dev.refundfence.core.RefundKey;
-
-import dev.refundfence.engine.fence.Claims;
-
-import dev.refundfence.engine.db.Transactions;
-
-import dev.refundfence.core.NextAction;
-
-import dev.refundfence.refund.Fence;
-
-import dev.refundfence.engine.StoreFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -248,7 +236,10 @@ class IntakeTest {
 
         assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
-        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "").body().has("refund")).isFalse();
+        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "")
+                        .body()
+                        .has("refund"))
+                .isFalse();
         assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("200 ready");
         assertThat(other.get("/v1/payments/" + pay).brief()).isEqualTo("404 not_found");
         assertThat(other.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}")
@@ -356,8 +347,13 @@ class IntakeTest {
         assertThat(early.body().propertyNames()).containsExactly("operation_key", "state");
         assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 cancelled");
-        assertThat(shop.post(cancel, null, "").body().at("/refund/amount_minor").asLong()).isEqualTo(60);
-        assertThat(shop.get("/v1/payments/" + pay).body().path("refundable_minor").asLong()).isEqualTo(100);
+        assertThat(shop.post(cancel, null, "").body().at("/refund/amount_minor").asLong())
+                .isEqualTo(60);
+        assertThat(shop.get("/v1/payments/" + pay)
+                        .body()
+                        .path("refundable_minor")
+                        .asLong())
+                .isEqualTo(100);
     }
 
     @Test

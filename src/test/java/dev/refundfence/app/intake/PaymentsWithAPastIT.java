@@ -151,8 +151,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void small_or_declared_earlier_refund_causes_no_review(boolean isDeclared, long minor)
-            throws InterruptedException {
+    void small_or_declared_earlier_refund_causes_no_review(boolean isDeclared, long minor) throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
         Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);

@@ -12,7 +12,6 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
@@ -84,7 +83,6 @@ class RefundMetricsTest {
         assertThat(List.of(blocked("begin"), blocked("call_result"), blocked("write")))
                 .containsOnly(0.0);
     }
-
 
     @Test
     void stopped_send_is_counted_by_its_reason() {

@@ -28,7 +28,6 @@ import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.http.task.TaskWatch;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;

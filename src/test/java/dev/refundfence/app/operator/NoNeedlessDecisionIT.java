@@ -205,5 +205,4 @@ class NoNeedlessDecisionIT {
                 .isEqualTo("succeeded");
         purchase.assertPaidOnce(3_000);
     }
-
 }

@@ -51,7 +51,7 @@ class RefundsPropertiesTest {
         assertThat(properties.validate()).isEmpty();
         assertThat(properties.lease()).isEqualTo(Duration.ofSeconds(30));
         assertThat(properties.duplicateThresholdPercent()).isEqualTo(50);
-assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
+        assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
         assertThat(properties.admissionTimeout()).isEqualTo(Duration.ofSeconds(15));
         assertThat(properties
                         .providers()
@@ -76,8 +76,8 @@ assertThat(properties.sweepEvery()).isEqualTo(Duration.ofSeconds(5));
                 "refunds.db.url|jdbc:mysql:replication://a/refunds",
                 "refunds.db.migration-password|any",
                 "refunds.sweep-every|0s",
-"refunds.duplicate-threshold-percent|-1",
-"refunds.duplicate-threshold-percent|101",
+                "refunds.duplicate-threshold-percent|-1",
+                "refunds.duplicate-threshold-percent|101",
                 "refunds.admission-timeout|-1s",
                 "refunds.providers.ledger.type|square",
                 "refunds.providers.ledger.base-url|ledger:8090",

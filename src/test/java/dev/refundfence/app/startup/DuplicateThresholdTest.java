@@ -1,23 +1,18 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.core.NextAction;
-
-import dev.refundfence.refund.Fence;
-
-import dev.refundfence.engine.AnswerWord;
-
-import dev.refundfence.engine.types.BeginAnswer;
-
-import dev.refundfence.engine.StoreFixture;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.settings.RefundsProperties;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.engine.AnswerWord;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;

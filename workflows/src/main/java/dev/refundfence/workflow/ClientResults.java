@@ -1,6 +1,5 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.client.Refund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
@@ -26,7 +25,6 @@ final class ClientResults {
 
     private static final Map<Class<? extends CancelAnswer>, String> CANCEL_ANSWER_NAMES = Map.of(
             CancelAnswer.Cancelled.class, CancelResult.CANCELLED,
-            
             CancelAnswer.AlreadyBegun.class, CancelResult.ALREADY_BEGUN,
             CancelAnswer.InProgress.class, CancelResult.IN_PROGRESS,
             CancelAnswer.Closed.class, CancelResult.CLOSED,

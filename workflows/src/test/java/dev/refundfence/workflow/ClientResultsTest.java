@@ -1,10 +1,7 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.ActivityResults.paidAnotherWay;
-
-import org.junit.jupiter.api.Test;
-
 import static dev.refundfence.workflow.ActivityResults.failed;
+import static dev.refundfence.workflow.ActivityResults.paidAnotherWay;
 import static dev.refundfence.workflow.ActivityResults.succeededWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +10,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.workflow.contract.RefundResult;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

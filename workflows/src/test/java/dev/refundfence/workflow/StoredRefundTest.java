@@ -8,7 +8,6 @@ import static dev.refundfence.workflow.ActivityResults.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.Refund.State;
@@ -48,7 +47,7 @@ class StoredRefundTest {
     void an_unknown_refund_is_not_found_and_is_not_created() {
         assertThatThrownBy(fixture::await).isInstanceOf(NoSuchElementException.class);
         assertThat(fixture.status()).isEmpty();
-        
+
         assertThat(script.steps()).doesNotContain("accept", "send");
     }
 

@@ -207,7 +207,7 @@ public final class HttpRefundClient implements RefundClient {
             case "already_begun" -> Cancellation.ALREADY_BEGUN;
             case "already_closed" -> Cancellation.ALREADY_CLOSED;
             case "in_progress" -> Cancellation.IN_PROGRESS;
-            
+
             default -> throw reply.toNoAnswerException();
         };
     }

@@ -94,9 +94,9 @@ public record Refund(
 
     static Refund fromFields(JsonFields fields) {
         String currency = fields.text("currency");
-        
+
         State state = State.fromName(fields.text("state"));
-        
+
         return new Refund(
                 new NewRefund(
                                 fields.text("operation_key"),
@@ -114,7 +114,7 @@ public record Refund(
                                 Objects.requireNonNullElse(fields.optionalText("moved_currency"), currency))
                         : null,
                 fields.optionalText("provider_refund_id"),
-fields.optionalText("failure_code"),
+                fields.optionalText("failure_code"),
                 state.isClosed()
                         ? null
                         : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"),

@@ -1,12 +1,11 @@
 package dev.refundfence.spring;
 
-import dev.refundfence.client.Cancellation;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.standardwebhooks.Webhook;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;

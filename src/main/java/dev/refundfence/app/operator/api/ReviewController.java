@@ -1,19 +1,15 @@
 package dev.refundfence.app.operator.api;
 
-import dev.refundfence.app.operator.OperatorProblem;
-
-import dev.refundfence.refund.CancelAnswer;
-
-import dev.refundfence.engine.intake.Cancellations;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -27,6 +23,7 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.CancelAnswer;
 import jakarta.validation.Valid;
 import java.security.Principal;
 import java.util.HashMap;
@@ -64,7 +61,12 @@ class ReviewController {
     private final ReviewService service;
     private final Cancellations cancellations;
 
-    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service, Cancellations cancellations) {
+    ReviewController(
+            Reviews reviews,
+            WorkList workList,
+            RefundQueries refunds,
+            ReviewService service,
+            Cancellations cancellations) {
         this.reviews = reviews;
         this.workList = workList;
         this.refunds = refunds;

@@ -44,7 +44,6 @@ class OutflowsApiTest {
         String stale = ann.version(key);
         fixture.providerPaid(key, "outside-" + key, 900, false);
         JsonNode shown = ann.refund(key).body();
-        
 
         assertThat(shown.required("choices").toString()).contains("may_be_paid", "already_paid", "both_owed");
         assertThat(ann.resolveSeen(key, stale, "already_paid").brief()).isEqualTo("409 review_changed");

@@ -1,7 +1,5 @@
 package dev.refundfence.app.operator.api;
 
-import dev.refundfence.engine.intake.Cancellations;
-
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.cli.CommandFixture;
 import dev.refundfence.app.cli.Commands;
@@ -35,6 +33,7 @@ import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.AloneLimits;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundRequests;
@@ -60,7 +59,6 @@ import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.provider.ledger.LedgerProvider;
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.DatabaseServer;
@@ -164,7 +162,7 @@ final class ReviewApiFixture implements AutoCloseable {
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
                     beans.registerBean(Cancellations.class, () -> new Cancellations(transactions));
-beans.registerBean(WorkList.class, () -> new WorkList(transactions));
+                    beans.registerBean(WorkList.class, () -> new WorkList(transactions));
 
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));
 
@@ -355,7 +353,8 @@ beans.registerBean(WorkList.class, () -> new WorkList(transactions));
         Fence fence = new Claims(transactions, new Claims.Holder("w", any -> lease), provider -> "default")
                 .claim(new RefundKey(SHOP, key), UUID.randomUUID(), null)
                 .fence();
-        StoreFixture.begin(new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
+        StoreFixture.begin(
+                new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
         new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");

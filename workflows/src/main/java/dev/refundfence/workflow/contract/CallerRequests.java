@@ -92,7 +92,7 @@ final class CallerRequests {
             case CancelResult.ALREADY_BEGUN -> Cancellation.ALREADY_BEGUN;
             case CancelResult.IN_PROGRESS -> Cancellation.IN_PROGRESS;
             case CancelResult.CLOSED -> Cancellation.ALREADY_CLOSED;
-            
+
             case CancelResult.SIGNATURE_INVALID ->
                 throw new CredentialsRefusedException(caller.value(), result.answer());
             default -> throw unknownResult(result.answer());

@@ -83,7 +83,7 @@ class RefundDataConverterTest {
                 new WriteAnswer(WriteAnswer.Result.APPLIED, STATUS, "fail"),
                 WriteAnswer.SUPERSEDED,
                 new CancelAnswer.Cancelled(BARE),
-new CancelAnswer.CancelledBeforeRequest(),
+                new CancelAnswer.CancelledBeforeRequest(),
                 new CancelAnswer.AlreadyBegun(STATUS),
                 new CancelAnswer.InProgress(LONG_AND_FINE),
                 new CancelAnswer.Closed(STATUS),
