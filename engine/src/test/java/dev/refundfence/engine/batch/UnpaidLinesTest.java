@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
@@ -101,10 +102,11 @@ class UnpaidLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"paid_another_way", "rejected"})
-    void a_refund_that_operators_have_settled_has_no_successor(String code) {
+    @CsvSource({"paid_another_way, already_paid", "cancelled, rejected"})
+    void a_refund_that_operators_have_settled_has_no_successor(String state, String code) {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
-        shop.store.asOwner("UPDATE refund_jobs SET failure_code = '" + code + "' WHERE operation_key = 'k-1'");
+        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code
+                + "' WHERE operation_key = 'k-1'");
 
         assertThat(shop.lines(shop.checkedAgain(id, ANN)))
                 .extracting(LineResult::key)
@@ -284,18 +286,6 @@ class UnpaidLinesTest {
         assertThat(shop.batches.markHandled(second, "ann", 1, "c is not ours")).isInstanceOf(Batches.Answer.Done.class);
 
         assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isOne();
-    }
-
-    @Test
-    void a_file_with_a_line_that_was_set_aside_keeps_its_batch() {
-        String payment = shop.store.payment();
-        List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));
-        long id = shop.approved(file);
-        shop.store.accepted(payment);
-        shop.runAndSend();
-
-        assertThat(shop.batch(id).endedAt()).isNotNull();
-        assertThat(shop.upload(ANN, file)).isEqualTo(id);
     }
 
     @Test

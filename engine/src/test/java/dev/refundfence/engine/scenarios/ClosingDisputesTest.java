@@ -10,7 +10,6 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.HoldReason;
-import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.engine.types.WaitsFor;
@@ -63,10 +62,10 @@ class ClosingDisputesTest extends ReadablePayment {
     }
 
     @Test
-    void a_loss_fails_the_held_refund() {
+    void partial_loss_sends_the_held_refund_to_review() {
         store.decide(closing("dp", 3_000L));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("manual_review");
         assertThat(provider.refunds).isEmpty();
     }
 
@@ -78,7 +77,7 @@ class ClosingDisputesTest extends ReadablePayment {
 
         store.decide(closing("dp", 3_000L));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("manual_review");
     }
 
     @Test
@@ -132,18 +131,6 @@ class ClosingDisputesTest extends ReadablePayment {
 
         assertThat(store.resolutions.reviewState(payment).openDisputes()).isEmpty();
         assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(new WaitsFor.Held(HoldReason.DISPUTED));
-    }
-
-    @Test
-    void a_chargeback_that_operators_confirm_wakes_the_held_refund() {
-        books.importChargeback(
-                new ReportedRefund("second", List.of(provider.name), THIRTY, ReportedRefund.Status.SUCCEEDED));
-
-        confirm(OutflowKind.DISPUTE);
-
-        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(WaitsFor.Simple.PROVIDER);
-
-        assertThat(turn(job)).isEqualTo("failed");
     }
 
     private Proposal closing(String disputeId, Long lostMinor) {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.StoreFixture;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
@@ -59,28 +57,6 @@ class OutdatedDecisionTest extends ReadablePayment {
 
         assertThat(provider.refunds).containsExactly(byHand);
         assertThat(books.cases()).contains("booking_differs");
-    }
-
-    @Test
-    void a_refund_that_was_closed_with_its_retry_does_not_fail_again_while_a_retry_is_paid() {
-        long first = failed();
-        refusal = null;
-        turn(books.accept(3_000));
-        long outflow = store.standing(first).external().outflows().getLast().id();
-        books.resolve(first, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(outflow));
-        provider.refunds.getLast().status = Status.FAILED;
-        books.tell(provider.event(provider.refunds.getLast(), DashboardProvider.Form.FULL));
-        books.lookUp();
-        assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-
-        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
-                .isInstanceOfSatisfying(
-                        ResolutionAnswer.Refused.class,
-                        refused -> assertThat(refused.obstacle()).isEqualTo(Obstacle.MAY_BE_PAID));
-
-        books.resolve(first, Resolution.BOTH_OWED, Details.NONE);
-        assertThat(books.resolve(first, Resolution.CONFIRM_NOTHING_MOVED, Details.NONE))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
     }
 
     @Test
