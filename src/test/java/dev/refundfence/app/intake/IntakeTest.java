@@ -3,10 +3,22 @@ package dev.refundfence.app.intake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient.Response;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.provider.ledger.LedgerContract;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.Fence;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -224,7 +236,10 @@ class IntakeTest {
 
         assertThat(other.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(other.get("/v1/refunds/" + name + "/history").brief()).isEqualTo("404 not_found");
-        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "").body().has("refund")).isFalse();
+        assertThat(other.post("/v1/refunds/" + name + "/cancel", null, "")
+                        .body()
+                        .has("refund"))
+                .isFalse();
         assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("200 ready");
         assertThat(other.get("/v1/payments/" + pay).brief()).isEqualTo("404 not_found");
         assertThat(other.post("/v1/payments/" + pay + "/dispute", null, "{\"disputed\":true}")
@@ -332,28 +347,31 @@ class IntakeTest {
         assertThat(early.body().propertyNames()).containsExactly("operation_key", "state");
         assertThat(shop.get("/v1/refunds/" + name).brief()).isEqualTo("404 not_found");
         assertThat(shop.refund(name, pay, 60).brief()).isEqualTo("200 cancelled");
-        assertThat(shop.post(cancel, null, "").body().at("/refund/amount_minor").asLong()).isEqualTo(60);
-        assertThat(shop.get("/v1/payments/" + pay).body().path("refundable_minor").asLong()).isEqualTo(100);
+        assertThat(shop.post(cancel, null, "").body().at("/refund/amount_minor").asLong())
+                .isEqualTo(60);
+        assertThat(shop.get("/v1/payments/" + pay)
+                        .body()
+                        .path("refundable_minor")
+                        .asLong())
+                .isEqualTo(100);
     }
 
     @Test
     void refund_that_somebody_holds_or_that_was_sent_is_not_taken_back() {
         shop.pay(pay, 100);
         shop.refund(name, pay, 60);
-        fixture.sql
-                .sql("UPDATE refund_jobs SET state = 'running', attempt = 1, claim_id = UUID(),"
-                        + " lease_until = UTC_TIMESTAMP(6) + INTERVAL 20 SECOND WHERE operation_key = ?")
-                .param(name)
-                .update();
+        Transactions transactions = fixture.bean("transactions", Transactions.class);
+        Duration lease = Duration.ofSeconds(20);
+        Fence fence = new Claims(transactions, new Claims.Holder("worker", any -> lease), provider -> "default")
+                .claim(new RefundKey(new Caller(IntakeFixture.SHOP), new OperationKey(name)), UUID.randomUUID(), null)
+                .fence();
         Response held = shop.post("/v1/refunds/" + name + "/cancel", null, "");
         assertThat(held.brief()).isEqualTo("409 in_progress");
         assertThat(held.raw().headers().firstValueAsLong("Retry-After").orElse(0))
                 .isPositive();
 
-        fixture.sql
-                .sql("UPDATE refund_jobs SET first_sent_at = UTC_TIMESTAMP(6) WHERE operation_key = ?")
-                .param(name)
-                .update();
+        var calls = new FencedCalls(transactions, provider -> LedgerContract.DEFAULT, provider -> "default", lease);
+        StoreFixture.begin(calls, fence, NextAction.SEND);
         assertThat(shop.post("/v1/refunds/" + name + "/cancel", null, "").brief())
                 .isEqualTo("409 already_begun");
     }
