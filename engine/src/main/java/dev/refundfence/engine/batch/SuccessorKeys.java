@@ -4,7 +4,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +26,14 @@ final class SuccessorKeys {
     }
 
     /**
-     * Whether the refund has ended unpaid, and so has a successor. One that operators have rejected has none. Nor has one that came back,
-     * because operators are asked to contact its customer, and may have arranged something else.
+     * Whether the refund has failed or was cancelled with its whole batch, and so has a successor. One that somebody has cancelled or
+     * rejected by itself has none, because the customer may have got a voucher. Nor has one that came back, because operators are asked to
+     * contact its customer.
      */
     static boolean hasEndedUnpaid(RefundJobsRecord refund) {
-        String code = refund.getFailureCode();
-        return (refund.getState() == RefundState.FAILED || refund.getState() == RefundState.CANCELLED)
-                && !ProposalStatus.REJECTED.word().equals(code);
+        return refund.getState() == RefundState.FAILED
+                || (refund.getState() == RefundState.CANCELLED
+                        && StopReason.BATCH_CANCELLED.word().equals(refund.getFailureCode()));
     }
 
     /** For each key that is used, its refund; or if that has ended unpaid, the refund of its last successor that is used. */

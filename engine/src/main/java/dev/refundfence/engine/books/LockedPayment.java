@@ -1,6 +1,7 @@
 package dev.refundfence.engine.books;
 
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.books.Payments.StoredPayment;
@@ -11,6 +12,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.WakeUps;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Instant;
 import java.util.Collection;
@@ -346,7 +348,11 @@ public final class LockedPayment {
         if (needsRecount) {
             PaymentBooks all = books();
             Cases.replaceStoredCases(sql, row, all.cases());
+            long takenBefore = takenMinor();
             PaymentTables.setBalance(row, all);
+            if (takenMinor() < takenBefore) {
+                lowerSeenAmounts(all);
+            }
             needsRecount = false;
             note(PaymentChange.RECORDS);
             if (row.getRefundedMinor() + row.getOutsideMinor() != asLocked.refundedMinor() + asLocked.outsideMinor()) {
@@ -360,6 +366,26 @@ public final class LockedPayment {
                     .where(PaymentTables.isPayment(row.getCaller(), row.getPaymentId()))
                     .execute();
             row.touched(false);
+        }
+    }
+
+    private long takenMinor() {
+        return row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
+    }
+
+    /**
+     * Money that has come back no longer counts as seen. For example, a desk refund has seen the shop's 30.00, which are then cancelled. A
+     * later dashboard refund of 30.00 must not take their place. A refund that was paid another way keeps its amount for {@code CaseRules}.
+     */
+    private void lowerSeenAmounts(PaymentBooks books) {
+        for (PaymentBooks.Refund refund : books.refunds()) {
+            if (refund.seenMinor() > 0 && refund.state() != RefundState.PAID_ANOTHER_WAY) {
+                long externalMinor = books.duplicateRule().externalTo(refund).minor();
+                sql.update(REFUND_JOBS)
+                        .set(REFUND_JOBS.SEEN_MINOR, externalMinor)
+                        .where(REFUND_JOBS.ID.eq(refund.id()), REFUND_JOBS.SEEN_MINOR.gt(externalMinor))
+                        .execute();
+            }
         }
     }
 

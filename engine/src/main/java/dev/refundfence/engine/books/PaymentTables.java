@@ -58,6 +58,8 @@ public final class PaymentTables {
             REFUND_JOBS.OPERATION_KEY,
             REFUND_JOBS.AMOUNT_MINOR,
             REFUND_JOBS.CURRENCY,
+            REFUND_JOBS.CREATED_AT,
+            REFUND_JOBS.CLOSED_AT,
             REFUND_JOBS.BATCH_ID,
             REFUND_JOBS.APPROVED_DIGEST,
             REFUND_JOBS.SEEN_MINOR,
@@ -319,7 +321,9 @@ public final class PaymentTables {
                                 Objects.requireNonNullElse(
                                         paidAmountToldToCaller(row),
                                         new Money(amountMinor, row.get(REFUND_JOBS.CURRENCY))))
-                        : null);
+                        : null,
+                row.get(REFUND_JOBS.CREATED_AT),
+                row.get(REFUND_JOBS.CLOSED_AT));
     }
 
     private static Requester requester(Record job) {

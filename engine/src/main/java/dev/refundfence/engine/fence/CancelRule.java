@@ -6,6 +6,7 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 
@@ -45,23 +46,8 @@ public final class CancelRule {
                 && outflows.stream().noneMatch(Outflow::lowersBalance);
     }
 
-    /** Closes the refund as cancelled. Check {@link #canCancel} first. */
-    public static void cancel(LockedRefund refund) {
-        boolean isWithBatch = refund.history().pauses().batchGate() == BatchGate.CANCELLED;
-        cancel(refund, isWithBatch ? "batch " + refund.row.getBatchId() : "caller " + refund.row.getCaller());
-    }
-
-    /** Like {@link #cancel(LockedRefund)}, in an operator's name. */
-    public static void cancelAsOperator(LockedRefund refund, String operator) {
-        // A rejected line gets no successor key. Otherwise checking the batch again would pay a line that the
-        // operator has settled with a voucher.
-        if (refund.row.getBatchId() != null) {
-            refund.row.setFailureCode(ProposalStatus.REJECTED.word());
-        }
-        cancel(refund, operator);
-    }
-
-    private static void cancel(LockedRefund refund, String actor) {
+    /** Closes the refund as cancelled by {@code actor}. Check {@link #canCancel} first. */
+    public static void cancel(LockedRefund refund, String actor) {
         refund.sql
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
@@ -90,7 +76,8 @@ public final class CancelRule {
     static boolean completeRequestedCancel(LockedRefund refund) {
         boolean due = refund.history().isCancelRequested() && canCancel(refund);
         if (due) {
-            cancel(refund);
+            refund.row.setFailureCode(StopReason.BATCH_CANCELLED.word());
+            cancel(refund, "batch " + refund.row.getBatchId());
         }
         return due;
     }

@@ -218,13 +218,6 @@ public final class LockedRefund {
                 REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING));
     }
 
-    /** Stores operators' answer that the refund is owed in addition to this much external money, in minor units. */
-    public void saveSeen(long seenMinor) {
-        row.setSeenMinor(Math.max(row.getSeenMinor(), seenMinor));
-        saveSchedule();
-        payment.markForRecount();
-    }
-
     /**
      * Prepares the row for the state {@code paid_another_way}. All present external money counts as seen, so a case opens if some of it
      * comes back, or if much more leaves.

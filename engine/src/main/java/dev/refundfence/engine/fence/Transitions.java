@@ -127,7 +127,8 @@ public final class Transitions {
     private static void setStateAndDependentColumns(RefundJobsRecord row, RefundState state, Instant now) {
         // A returned refund keeps the time of its success, and a refund that another system has paid keeps the time
         // that the calling service gave for it.
-        boolean keepsTime = state == RefundState.RETURNED || row.getState() == state;
+        boolean keepsTime =
+                state == RefundState.RETURNED || (state == RefundState.SUCCEEDED && row.getState() == state);
         row.setState(state);
 
         if (state == RefundState.MANUAL_REVIEW) {

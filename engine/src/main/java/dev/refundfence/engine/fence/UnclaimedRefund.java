@@ -10,6 +10,7 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 
 /**
@@ -74,8 +75,9 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
     }
 
-    /** Ends the review with a send, because the possible duplicate paid for something else. */
-    public void sendAsAlsoOwed() {
+    /** Ends the review with a send, because the possible duplicate paid for something else. {@code seenMinor}: its sum. */
+    public void sendAsAlsoOwed(long seenMinor) {
+        refund.row.setSeenMinor(seenMinor);
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
     }
 
@@ -94,6 +96,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         RefundJobsRecord row = refund.row;
         // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
         if (refund.history().isCancelledForOperators() && refund.state() == RefundState.MANUAL_REVIEW) {
+            row.setFailureCode(StopReason.BATCH_CANCELLED.word());
             cancel();
             return;
         }

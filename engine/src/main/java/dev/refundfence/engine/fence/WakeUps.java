@@ -125,7 +125,7 @@ public final class WakeUps {
                     books.isWhollyChargedBack()
                             || SendRules.findReasonsToStop(PayoutFacts.ofRecords(books, refundId, disputed)).stream()
                                     .noneMatch(stop -> stop.reason() == reason);
-                case DECISION_UNAPPROVED -> true;
+
                 case REFUNDS_UNEXPLAINED -> isRegisteredAnew || changes.contains(PaymentChange.PAID_OUT);
                 case NOT_CAPTURED, CAPTURE_ENDED -> isRegisteredAnew || changes.contains(PaymentChange.CAPTURE);
                 case PAYMENT_NOT_FOUND, PAYMENT_UNSUPPORTED, SELLER_DISCONNECTED -> isRegisteredAnew;

@@ -45,7 +45,10 @@ public final class Cancellations {
             LockedRefund refund = LockedRefund.lock(sql, key);
             return refund == null
                     ? TransactionResult.commit(new CancelAnswer.CancelledBeforeRequest())
-                    : cancel(refund, CancelRule::cancel);
+                    : cancel(
+                            refund,
+                            unsent -> CancelRule.cancel(
+                                    unsent, "caller " + key.caller().value()));
         });
     }
 
@@ -64,7 +67,7 @@ public final class Cancellations {
                 OperatorActions.record(
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
-            return cancel(refund, unsent -> CancelRule.cancelAsOperator(unsent, operator));
+            return cancel(refund, unsent -> CancelRule.cancel(unsent, operator));
         });
     }
 

@@ -383,6 +383,7 @@ final class EarlierRefundImporter {
                 money(refund.amountMinor()),
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
+        OperationKeys.tryToTake(payment.sql, request.key());
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED);
         row.setLane(Lane.NO_CALL);

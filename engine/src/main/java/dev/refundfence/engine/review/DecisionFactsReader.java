@@ -269,11 +269,7 @@ final class DecisionFactsReader {
                 toSendHistory(history),
                 history.observations().size(),
                 !history.unread().isEmpty(),
-                related.newestProposal(
-                                rows,
-                                proposal -> proposal.getResolution() == Resolution.BOTH_OWED
-                                        && proposal.getStatus() == ProposalStatus.APPLIED)
-                        != null,
+                related.bothOwedMinor(row),
                 toApproval(row, related));
     }
 

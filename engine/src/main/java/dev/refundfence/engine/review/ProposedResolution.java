@@ -54,6 +54,10 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setMovedCurrency(details.movedCurrency());
         row.setOutflowId(details.outflow());
         row.setCaseId(details.caseId());
+        row.setSeenMinor(
+                proposal.resolution() == Resolution.BOTH_OWED
+                        ? facts.externalMoneyOfNextPayout().minor()
+                        : null);
         row.setDisputeId(details.disputeId());
         row.setEvidence(proposal.justification().evidence());
         row.setReason(proposal.justification().reason());

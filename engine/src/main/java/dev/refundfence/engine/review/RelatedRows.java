@@ -17,7 +17,9 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.ReviewResolutionsRecord;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.ReportSource;
+import dev.refundfence.engine.types.Resolution;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -142,6 +144,16 @@ final class RelatedRows {
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
                 .map(row -> new ProposedResolution(row).snapshot())
                 .orElse(null);
+    }
+
+    /** The external money that the refund's latest applied {@code both_owed} was about; 0 if there is none. */
+    long bothOwedMinor(RefundJobsRecord refund) {
+        return resolutionsByPayment.getOrDefault(refund.getPaymentId(), List.of()).stream()
+                .filter(row -> refund.getId().equals(row.getJobId()))
+                .filter(row -> row.getResolution() == Resolution.BOTH_OWED && row.getStatus() == ProposalStatus.APPLIED)
+                .max(Comparator.comparing(ReviewResolutionsRecord::getId))
+                .map(ReviewResolutionsRecord::getSeenMinor)
+                .orElse(0L);
     }
 
     /** What the approved proposals to send the refund have covered. */

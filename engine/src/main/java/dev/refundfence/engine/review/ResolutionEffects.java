@@ -149,9 +149,9 @@ record ResolutionEffects(
             case SEND_AGAIN -> decided.sendAgain();
             case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
-                refund.saveSeen(rules.facts().externalMoneyOfNextPayout().minor());
+                // In any other review the answer is for a manual payout, which has seen more than a send would.
                 if (rules.facts().isInReviewAsPossibleDuplicate()) {
-                    decided.sendAsAlsoOwed();
+                    decided.sendAsAlsoOwed(proposed.row().getSeenMinor());
                 }
             }
             case CONFIRM_SUCCEEDED -> recordAsPaidByProvider(decided);

@@ -363,7 +363,6 @@ public final class Resolutions {
 
     private static TransactionResult<DecisionStep> closeAsOutdated(LockedSubject locked, ProposedResolution stored) {
         stored.closeWithStatus(ProposalStatus.OUTDATED);
-        locked.rows().lockPayment().note(PaymentChange.RECORDS);
         if (stored.resolution() == Resolution.SEND) {
             // An open refund's request becomes outdated only if its row was edited by hand. Ask for approval of the new
             // values.

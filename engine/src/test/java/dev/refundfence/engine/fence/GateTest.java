@@ -96,16 +96,16 @@ class GateTest {
     }
 
     @Test
-    void waiting_proposal_stops_the_send_until_it_is_rejected() {
+    void waiting_proposal_stops_the_send_until_a_new_decision() {
         store.toReview(store.claimed(job));
-        long proposal = propose(Resolution.CONFIRM_NOTHING_MOVED);
+        propose(Resolution.CONFIRM_NOTHING_MOVED);
         store.reopened(job);
         store.conclude(store.claimed(job), NextAction.RECONCILE, new ProviderOutcome.NotFound("key"));
         store.rows.isDue(job);
 
         assertSendNeedsReview(ReviewReason.DECISION_UNAPPROVED);
 
-        store.resolutions.reject(proposal, "the refund is owed", "bob");
+        store.decide(store.proposal(job, Resolution.SEND_AGAIN, Details.NONE));
         assertSendBegins();
     }
 

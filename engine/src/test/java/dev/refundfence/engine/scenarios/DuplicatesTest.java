@@ -140,6 +140,51 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
+    void later_refund_does_not_hide_that_the_money_came_back() {
+        alreadyPaid(3_000);
+        assertThat(turn(requestHavingSeen(DESK, 4_000, 7_000))).isEqualTo("succeeded");
+
+        failDashboardRefund();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
+    void already_paid_can_be_answered_again_after_a_new_dashboard_refund() {
+        long job = alreadyPaid(3_000);
+        failDashboardRefund();
+        refundInDashboard();
+
+        apply(job, Resolution.ALREADY_PAID);
+
+        assertThat(books.cases()).isEmpty();
+    }
+
+    @Test
+    void cancelled_refund_no_longer_counts_as_seen() {
+        long shop = books.accept(3_000);
+        long desk = requestHavingSeen(DESK, 3_000, 7_000);
+        store.cancels.cancel(store.rows.key(shop));
+
+        refundInDashboard();
+
+        assertPossibleDuplicate(desk);
+    }
+
+    @Test
+    void both_owed_for_a_manual_payout_does_not_cover_a_send() {
+        turn(books.accept(3_000));
+        long job = books.accept(3_000);
+        store.toReview(store.claimed(job));
+        apply(job, Resolution.BOTH_OWED);
+
+        refundInDashboard();
+        apply(job, Resolution.SEND_AGAIN);
+
+        assertPossibleDuplicate(job);
+    }
+
+    @Test
     void already_paid_reads_the_payment_first() {
         long job = failed();
         refundInDashboard();
@@ -194,7 +239,7 @@ class DuplicatesTest extends ReadablePayment {
     }
 
     @Test
-    void waiting_proposal_stops_the_send_until_it_is_rejected() {
+    void outdated_proposal_stops_the_send_until_a_new_decision() {
         refundInDashboard();
         long job = books.accept(3_000);
         assertPossibleDuplicate(job);
@@ -210,7 +255,10 @@ class DuplicatesTest extends ReadablePayment {
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(ReviewReason.DECISION_UNAPPROVED);
         assertThat(paid()).containsExactly(0L);
 
-        books.resolutions.reject(proposed.id(), "it is still owed", "bob");
+        books.resolutions.approve(proposed.id(), "release 30.00 EUR", "bob", Resolutions.DecisionMode.SINGLE);
+        assertThat(turn(job)).isEqualTo("manual_review");
+
+        apply(job, Resolution.SEND_AGAIN);
 
         assertThat(turn(job)).isEqualTo("succeeded");
         assertThat(paid()).containsExactly(0L, 3_000L);

@@ -7,11 +7,13 @@ import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.refund.RefundState;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -151,12 +153,27 @@ record CaseRules(PaymentBooks books) {
 
     /**
      * A refund that ends as paid another way has seen all external money of that moment. For example, operators answer "already paid"
-     * because of a dashboard refund of 30.00. If that refund fails, there is less external money than they saw.
-     * A chargeback of the whole payment covers the refund in any case.
+     * because of a dashboard refund of 30.00. If that refund fails, less of that money is left than they saw. Later money may be for
+     * anything, so it does not count. A chargeback of the whole payment covers the refund in any case.
      */
     private boolean isStillPaidByExternalMoney(Refund refund) {
-        return refund.state() == RefundState.PAID_ANOTHER_WAY
-                && (books.duplicateRule().unseenMinor(refund) >= 0 || books.isWhollyChargedBack());
+
+        if (refund.state() != RefundState.PAID_ANOTHER_WAY) {
+            return false;
+        }
+
+        Instant closedAt = Objects.requireNonNull(refund.closedAt());
+        Predicate<Refund> existedThen = other -> !other.createdAt().isAfter(closedAt);
+        DuplicateRule.ExternalMoney external = books.duplicateRule().externalTo(refund);
+        long paidMinor = books.sumMinor(external.outflows().stream()
+                .filter(outflow -> !Objects.requireNonNull(outflow.countedAt()).isAfter(closedAt)
+                        || books.paysRefund(outflow, existedThen))
+                .toList());
+        long reservedMinor = external.openRefunds().stream()
+                .filter(existedThen)
+                .mapToLong(other -> books.remainingReservation(other, Outflow::hasLeft))
+                .sum();
+        return paidMinor + reservedMinor >= refund.seenMinor() || books.isWhollyChargedBack();
     }
 
     long shortfall(Refund refund, List<Outflow> others) {

@@ -41,6 +41,7 @@ public final class PaymentBooks {
      * @param refused whether it was refused at acceptance, so that it was never owed
      * @param endedUnpaid whether it was accepted, and we have ever told its caller that the provider did not pay it
      * @param booking the provider's refund that we reported to its caller; null unless it has succeeded
+     * @param closedAt null while it is open
      */
     public record Refund(
             long id,
@@ -54,7 +55,9 @@ public final class PaymentBooks {
             @Nullable Instant lastUnansweredAt,
             boolean refused,
             boolean endedUnpaid,
-            @Nullable Booking booking) {
+            @Nullable Booking booking,
+            Instant createdAt,
+            @Nullable Instant closedAt) {
 
         public boolean isReportedToCallerAsPaid() {
             return state == RefundState.SUCCEEDED || state == RefundState.PAID_ANOTHER_WAY;
@@ -219,6 +222,8 @@ public final class PaymentBooks {
                 null,
                 false,
                 false,
+                null,
+                refund.createdAt(),
                 null);
         List<Outflow> others = outflows.stream()
                 .filter(outflow -> !(outflow.isManualPayoutOfRefund() && paysRefund(outflow, refund::equals)))

@@ -115,7 +115,7 @@ public record DecisionFacts(
 
     /** The books as the gate sees a manual payout of the refund. It has seen nothing until operators answer {@code both_owed}. */
     PaymentBooks booksOfManualPayout() {
-        return books.withManualPayoutOf(refund(), reviewed().hasBothOwedAnswer() ? refund().seenMinor() : 0);
+        return books.withManualPayoutOf(refund(), reviewed().bothOwedMinor());
     }
 
     /** The books on which {@code both_owed} is decided: those of the send that it releases, or else those of a manual payout. */

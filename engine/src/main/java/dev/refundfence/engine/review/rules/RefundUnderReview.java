@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
  * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
- * @param hasBothOwedAnswer whether operators have answered {@code both_owed} for it
+ * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
  */
 public record RefundUnderReview(
         long id,
@@ -26,7 +26,7 @@ public record RefundUnderReview(
         SendHistory sends,
         int reportCount,
         boolean hasUnreadEvidence,
-        boolean hasBothOwedAnswer,
+        long bothOwedMinor,
         Approval approval) {
 
     /**

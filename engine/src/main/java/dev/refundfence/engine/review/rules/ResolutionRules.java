@@ -267,7 +267,9 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return switch (stop.reason()) {
             case DISPUTED -> DISPUTED;
             case POSSIBLE_DUPLICATE ->
-                new Refused(Obstacle.MAY_BE_PAID, stop.note() + ": answer already_paid or both_owed first");
+                new Refused(
+                        Obstacle.MAY_BE_PAID,
+                        stop.note() + ": if that money is for something else, answer both_owed first");
             case OTHER_MONEY_UNCONFIRMED ->
                 new Refused(Obstacle.MAY_BE_PAID, stop.note() + ": try again when that is settled");
             case DISPUTE_LOST, EXCEEDS_REFUNDABLE -> new Refused(Obstacle.MAY_BE_PAID, stop.note());

@@ -140,7 +140,20 @@ class DuplicateRuleTest {
     void own_refund_still_counts_after_operators_correct_it_to_succeeded() {
         var booking = new Booking("re_1", new Money(3_000, "EUR"));
         var corrected = new Refund(
-                1, "first", 3_000, Requester.SHOP, 0, RefundState.SUCCEEDED, true, false, null, false, true, booking);
+                1,
+                "first",
+                3_000,
+                Requester.SHOP,
+                0,
+                RefundState.SUCCEEDED,
+                true,
+                false,
+                null,
+                false,
+                true,
+                booking,
+                Instant.EPOCH,
+                Instant.EPOCH);
         refunds.add(corrected);
         addOutflow(OutflowKind.REFUND, 3_000, corrected, OutflowState.CONFIRMED, Status.SUCCEEDED);
 
@@ -270,7 +283,9 @@ class DuplicateRuleTest {
                 null,
                 false,
                 state.isClosed() && !isPaid,
-                isPaid ? new Booking("re_" + id, new Money(amountMinor, "EUR")) : null);
+                isPaid ? new Booking("re_" + id, new Money(amountMinor, "EUR")) : null,
+                Instant.EPOCH,
+                state.isClosed() ? Instant.EPOCH : null);
         refunds.add(refund);
         return refund;
     }

@@ -57,7 +57,20 @@ class PaymentBooksTest {
     private static boolean isPlainAfterHint(Money amount, RefundState state, PaymentBooks.Booking booking) {
         Instant now = Instant.EPOCH;
         var refund = new PaymentBooks.Refund(
-                7, "ours", amount.minor(), Requester.SHOP, 0, state, true, false, null, false, false, booking);
+                7,
+                "ours",
+                amount.minor(),
+                Requester.SHOP,
+                0,
+                state,
+                true,
+                false,
+                null,
+                false,
+                false,
+                booking,
+                now,
+                null);
         OutflowStatus hinted = OutflowStatus.NONE.afterHint(ReportedRefund.Status.SUCCEEDED, true, true, now);
         var outflow = new Outflow(
                 1,

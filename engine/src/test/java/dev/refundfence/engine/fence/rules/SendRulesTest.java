@@ -197,6 +197,8 @@ class SendRulesTest {
                 null,
                 false,
                 false,
+                null,
+                Instant.EPOCH,
                 null);
         return new PaymentBooks(
                 CAPTURED,
