@@ -261,7 +261,6 @@ class BatchCheckTest {
         assertThat(shop.payouts("b")).isZero();
     }
 
-
     private static List<BatchLine.Request> linesForAll(int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(n -> carrying("k-" + n, "order-" + n, "debit-" + n, null))
