@@ -1,13 +1,12 @@
 package dev.refundfence.app.cli;
 
-import org.jspecify.annotations.Nullable;
-
-import picocli.CommandLine.Option;
-
 import static dev.refundfence.app.cli.ApiClient.encode;
 
 import dev.refundfence.app.text.TextTables;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tools.jackson.databind.JsonNode;
 
@@ -15,7 +14,8 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,
-        description = "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
+        description =
+                "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
 final class Cancel extends PrintingCommand {
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
@@ -31,7 +31,7 @@ final class Cancel extends PrintingCommand {
     public Integer call() {
         JsonNode response = caller == null
                 ? ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null)
-                : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", null);
+                : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", Map.of());
         return print(response, () -> {
             if (response.has("refund")) {
                 TextTables.printFields(out(), response.get("refund"));
