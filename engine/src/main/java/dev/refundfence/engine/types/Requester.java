@@ -7,11 +7,40 @@ public sealed interface Requester {
 
     Requester SHOP = new Shop();
 
+    /** Whether two different refunds with these requesters have the same one. */
+    boolean isSameAs(Requester other);
+
+    /** The operator who made the request or uploaded its file; null if the calling service did. */
+    @Nullable
+    String operatorName();
+
     /** The calling service. All of its single requests have this one requester. */
-    record Shop() implements Requester {}
+    record Shop() implements Requester {
+
+        @Override
+        public boolean isSameAs(Requester other) {
+            return other instanceof Shop;
+        }
+
+        @Override
+        public @Nullable String operatorName() {
+            return null;
+        }
+    }
 
     /** One request at the desk. Two requests are two requesters, even if one person makes both. */
-    record Operator(String name) implements Requester {}
+    record Operator(String name) implements Requester {
+
+        @Override
+        public boolean isSameAs(Requester other) {
+            return false;
+        }
+
+        @Override
+        public String operatorName() {
+            return name;
+        }
+    }
 
     /**
      * One uploaded file.
@@ -19,23 +48,16 @@ public sealed interface Requester {
      * @param uploadedBy the operator who uploaded it; null if the calling service did
      * @param isApproved whether an approver has approved the file, and with it each of its refunds
      */
-    record Batch(long id, @Nullable String uploadedBy, boolean isApproved) implements Requester {}
+    record Batch(long id, @Nullable String uploadedBy, boolean isApproved) implements Requester {
 
-    /** Whether two different refunds with these requesters have the same one. */
-    default boolean isSameAs(Requester other) {
-        return switch (this) {
-            case Shop shop -> other instanceof Shop;
-            case Operator operator -> false;
-            case Batch batch -> other instanceof Batch otherBatch && batch.id() == otherBatch.id();
-        };
-    }
+        @Override
+        public boolean isSameAs(Requester other) {
+            return other instanceof Batch batch && id == batch.id();
+        }
 
-    /** The operator who made the request or uploaded its file; null if the calling service did. */
-    default @Nullable String operatorName() {
-        return switch (this) {
-            case Shop shop -> null;
-            case Operator operator -> operator.name();
-            case Batch batch -> batch.uploadedBy();
-        };
+        @Override
+        public @Nullable String operatorName() {
+            return uploadedBy;
+        }
     }
 }
