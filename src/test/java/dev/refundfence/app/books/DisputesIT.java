@@ -1,5 +1,7 @@
 package dev.refundfence.app.books;
 
+import dev.refundfence.client.Cancellation;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
@@ -47,7 +49,7 @@ class DisputesIT {
     }
 
     @Test
-    void refunds_that_wait_are_held_and_end_as_their_disputes_do() throws Exception {
+    void refunds_that_wait_are_held_and_end_as_their_disputes_do() {
         SHOP.allowSendsTo("stripe", false);
         try {
             for (String name : new String[] {"dispute_won", "dispute_lost"}) {
@@ -62,8 +64,9 @@ class DisputesIT {
         }
 
         tell("closed", "dispute_lost", "lost", 3_000);
-        assertThat(SHOP.refunds().await("dispute_lost", Duration.ofMinutes(1)).failureCode())
-                .isEqualTo("dispute_lost");
+        SHOP.awaitState("dispute_lost", "manual_review");
+        assertThat(SHOP.stateAndReason("dispute_lost")).isEqualTo("manual_review possible_duplicate");
+        assertThat(SHOP.refunds().cancel("dispute_lost")).isEqualTo(Cancellation.CANCELLED);
         assertThat(SHOP.attempts("dispute_won")).isEmpty();
         tell("closed", "dispute_won", "won", 3_000);
         SHOP.awaitState("dispute_won", "succeeded");

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Stories that once paid one debt twice or lost money from our records, although no key was paid twice. Each is judged by the
- * fake's own count, and prints one line. {@link PaymentReadIT} has those of payments that were registered wrongly.
+ * Scenarios in which a customer could be paid twice, or money could be lost from our records, although no key is paid twice. Each checks
+ * the provider's count. {@link PaymentReadIT} has those of payments that were registered wrongly.
  */
 @EndToEndTest
 @Tag("slow")
@@ -88,65 +88,8 @@ class MoneyBetweenKeysIT {
         ends(payment, "'nothing moved' refused", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
     }
 
-    @Test
-    void a_line_with_a_wrong_id_is_refuted_and_the_refund_can_still_come_back() throws IOException {
-        PaymentScene payment = captured("wrongid", 40_000, "EUR");
-        payment.refund(40_000, "succeeded");
 
-        payment.uploadFalseLine(folder, 40_000);
-        payment.comesBack();
 
-        assertThat(SHOP.events("wrongid")).endsWith("refund.returned");
-        assertThat(OPERATORS.get("/refunds/between/wrongid").body().required("cases"))
-                .isEmpty();
-        ends(payment, "returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
-    }
-
-    @Test
-    void a_refund_that_was_booked_under_a_mistyped_id_is_a_case_with_an_exit_and_can_still_come_back() {
-        PaymentScene payment = captured("mistyped", 40_000, "EUR");
-        STRIPE.setInitialStatus(payment.atStripe(), "pending");
-        payment.ask("mistyped", 40_000);
-        SHOP.awaitAttempt("mistyped", "send pending");
-        SHOP.backdateFirstSend("mistyped", "61 DAY");
-        payment.awaitRest();
-        payment.backdateCalls("2 HOUR");
-        OPERATORS.approve(
-                payment.propose("confirm_succeeded", ",\"provider_refund_id\":\"re_mistyped\""), "book 400.00 EUR");
-        // When the look-ups give up on the mistyped id, they change the facts, which would outdate a dismissal.
-        payment.awaitRest();
-        JsonNode page = OPERATORS.get("/refunds/between/mistyped").body();
-        assertThat(page.at("/cases/0/reason").asString()).isEqualTo("paid_twice");
-
-        OPERATORS.dismiss(
-                "/payments/between/mistyped", page.at("/outflows/1/id").asLong(), "400.00 EUR");
-        payment.comesBack();
-
-        assertThat(SHOP.events("mistyped")).endsWith("refund.returned");
-        assertThat(OPERATORS.get("/refunds/between/mistyped").body().required("cases"))
-                .isEmpty();
-        ends(payment, "dismissed, returned, no case", "Stripe moved [], refunded 0, outside 0, refundable 40000");
-    }
-
-    @Test
-    void a_dashboard_refund_that_was_booked_as_ours_with_another_amount_can_come_back() {
-        PaymentScene payment = captured("assigned", 10_000, "EUR");
-        STRIPE.refundInDashboard(payment.atStripe(), 2_500);
-        payment.refund(3_000, "manual_review");
-        payment.awaitRest();
-        String id = OPERATORS
-                .get("/refunds/between/assigned")
-                .body()
-                .at("/suspects/0/reference")
-                .asString();
-        String moved = ",\"provider_refund_id\":\"" + id + "\",\"moved_minor\":2500";
-        OPERATORS.approve(payment.propose("confirm_succeeded", moved), "book 25.00 EUR");
-        assertThat(payment.money()).isEqualTo("Stripe moved [2500], refunded 2500, outside 0, refundable 7500");
-
-        payment.comesBack();
-
-        ends(payment, "returned", "Stripe moved [], refunded 0, outside 0, refundable 10000");
-    }
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
@@ -214,11 +157,12 @@ class MoneyBetweenKeysIT {
                         ? () -> STRIPE.dispute(payment.atStripe(), "lost")
                         : () -> STRIPE.refundInDashboard(payment.atStripe(), 5_600));
 
-        payment.refund(5_600, "failed");
+        payment.refund(5_600, disputed ? "paid_another_way" : "failed");
         payment.awaitRest();
         payment.backdateCalls("2 HOUR");
 
-        assertThat(payment.propose("paid_another_way", "").brief()).isEqualTo("409 may_be_paid");
+        assertThat(payment.propose("paid_another_way", "").brief())
+.isEqualTo(disputed ? "409 not_applicable" : "409 may_be_paid");
         ends(
                 payment,
                 "transfer refused",

@@ -30,22 +30,22 @@ class NoRequestIsForgottenIT {
             new IntakeClient(STACK.applicationUrl(), Purchase.CALLER, SharedStack.SECRET + Purchase.CALLER);
 
     @ParameterizedTest
-    @CsvSource({"won, succeeded, 3000", "lost, failed, 0"})
+    @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
     void a_request_during_a_dispute_ends_as_the_dispute_does(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
-        reportDispute(purchase, "needs_response");
+        purchase.reportDispute("needs_response");
 
         purchase.ask("return", 3_000);
         assertThat(isHeld(purchase)).isTrue();
-        reportDispute(purchase, result);
+        purchase.reportDispute(result);
 
         assertThat(purchase.awaitDecision("return")).isEqualTo(state);
         purchase.assertPaidOnce(paid);
     }
 
     @ParameterizedTest
-    @CsvSource({"won, succeeded, 3000", "lost, failed, 0"})
+    @CsvSource({"won, succeeded, 3000", "lost, paid_another_way, 0"})
     void a_send_that_stripe_declines_for_an_unknown_dispute_is_held(String result, String state, long paid)
             throws InterruptedException {
         Purchase purchase = Purchase.at("stripe");
@@ -55,7 +55,7 @@ class NoRequestIsForgottenIT {
 
         purchase.ask("return", 3_000);
         awaitHold(purchase);
-        reportDispute(purchase, result);
+        purchase.reportDispute(result);
 
         assertThat(purchase.awaitDecision("return", Duration.ofMinutes(1)))
                 .as(purchase.summary())
@@ -68,7 +68,7 @@ class NoRequestIsForgottenIT {
             throws InterruptedException {
         Purchase purchase = heldAfterAdyensRefusal();
 
-        reportDispute(purchase, "CHARGEBACK_REVERSED");
+        purchase.reportDispute("CHARGEBACK_REVERSED");
 
         purchase.await("the second send", () -> purchase.paid() > 0);
         purchase.deliver(purchase.lastEvent());
@@ -85,7 +85,7 @@ class NoRequestIsForgottenIT {
         purchase.awaitSendOrStop("return");
 
         purchase.deliver(purchase.lastEvent());
-        reportDispute(purchase, "CHARGEBACK");
+        purchase.reportDispute("CHARGEBACK");
 
         awaitHold(purchase);
         assertThat(RefusalScene.desk().open(page(purchase)).text()).contains("we take up your refund again");
@@ -166,14 +166,6 @@ class NoRequestIsForgottenIT {
                 "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
     }
 
-    private static void reportDispute(Purchase purchase, String status) throws InterruptedException {
-        purchase.fake().dispute(purchase.id(), status);
-        // Adyen's later events name only the dispute, whose id ends as the payment's does.
-        purchase.deliver(purchase.fake().events().stream()
-                .filter(event -> event.contains(purchase.id().substring(1)))
-                .toList()
-                .getLast());
-    }
 
     private static void awaitHold(Purchase purchase) {
         purchase.await(

@@ -53,7 +53,7 @@ class PaymentReadIT {
     void more_than_was_captured_goes_to_review() {
         STRIPE.capture("pi_boasted", 9_000, "eur");
 
-        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review captured_less, moved []");
+        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review check_payment, moved []");
         assertThat(caller.get("/v1/refunds/boasted").text("pending_reason")).contains("90.00 EUR", "100.00 EUR");
     }
 

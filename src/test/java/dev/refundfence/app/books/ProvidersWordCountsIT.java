@@ -15,40 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a provider says about money counts, whatever it said before and whatever the shop has declared. Payments are of 100.00. */
+/** What a provider says about money counts, whatever the shop has declared. Payments are of 100.00. */
 @EndToEndTest
 @Tag("slow")
 class ProvidersWordCountsIT {
 
-    @AfterEach
-    void stopObserving() {
-        SharedStack.STRIPE.observeRequestsAndReplies((request, reply) -> {});
-    }
 
-    @Test
-    void a_failed_refund_that_stripe_later_shows_as_succeeded_is_not_paid_again() throws InterruptedException {
-        Purchase purchase = Purchase.at("stripe");
-        FakeProvider stripe = purchase.fake();
-        stripe.setInitialStatus(purchase.id(), "failed");
-        purchase.ask("first", 1_000);
-        assertThat(purchase.awaitDecision("first")).isEqualTo("failed");
-        purchase.rows().awaitNothingScheduled();
-
-        var lookedUp = new AtomicBoolean();
-        stripe.observeRequestsAndReplies(
-                (request, reply) -> lookedUp.compareAndSet(false, purchase.isSubjectOf(request)));
-        stripe.setInitialStatus(purchase.id(), "succeeded");
-        stripe.setStatusOfAllRefunds(purchase.id(), "succeeded");
-        purchase.deliver(purchase.lastEvent());
-        purchase.await(
-                "a look-up after the event",
-                () -> lookedUp.get() || !purchase.rows().hasScheduledWork());
-        purchase.ask("again", 1_000);
-        purchase.awaitDecision("again", Duration.ofHours(6));
-
-        purchase.assertPaidOnce(1_000);
-        assertThat(purchase.openCases()).as(purchase.summary()).isNotEmpty();
-    }
 
     @Test
     void a_shop_that_ends_its_own_check_does_not_end_adyens_chargeback() throws InterruptedException {

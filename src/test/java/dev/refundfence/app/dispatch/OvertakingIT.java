@@ -44,7 +44,8 @@ class OvertakingIT {
         small.capture("other-single", 1, "TWD");
         String last = "bulk-" + BACKLOG;
         try {
-            limitTo(2);
+            // Two refunds a second, because each takes three requests with its read.
+            limitTo(6);
             mass.allowSends(false);
             for (int i = 1; i <= BACKLOG; i++) {
                 ask(MASS, refund("bulk-" + i, "backlog").asBulk());

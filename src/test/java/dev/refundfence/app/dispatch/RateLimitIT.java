@@ -104,8 +104,7 @@ class RateLimitIT {
     @Tag("full-size-only") // Calls per refund are meaningless for a small backlog.
     void provider_that_stood_still_is_not_stormed_when_it_is_back() {
         int refunds = 1_000;
-        // After a timeout, the payment's other refunds wait for a look-up and then read the payment. That is not
-        // measured here.
+        // After a timeout, the payment's other refunds wait for a lookup. That is not measured here.
         refundsPerPayment = 1;
         backlog("still", refunds);
         shop.awaitZero("refunds of the first third", () -> Math.max(0, refunds / 3 - shop.count("succeeded")));
@@ -118,7 +117,7 @@ class RateLimitIT {
         double callsPerRefund = (double) ledger.calls() / refunds;
         System.out.printf("calls per refund, with ten seconds of silence: %.2f%n", callsPerRefund);
         assertThat(shop.count("succeeded")).isEqualTo(refunds);
-        assertThat(callsPerRefund).isLessThan(1.5);
+        assertThat(callsPerRefund).as("two for the read and one for the send").isLessThan(3.5);
     }
 
     @Test

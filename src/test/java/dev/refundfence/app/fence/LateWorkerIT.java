@@ -1,5 +1,7 @@
 package dev.refundfence.app.fence;
 
+import java.util.function.Supplier;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
@@ -65,8 +67,7 @@ class LateWorkerIT {
     void a_worker_that_stalls_after_its_send_cannot_write_and_its_reply_is_kept_as_evidence() {
         ProviderGateway ledger = providers.get("ledger");
         Held held = claimed();
-        var begun =
-                (BeginAnswer.Begun) calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, ledger::render);
+        var begun = (BeginAnswer.Begun) readPayment(held).get();
         ProviderGateway.ProviderResult reply = ledger.send(begun.send());
 
         forceTakeoverAndAwaitSuccess(held);
@@ -80,10 +81,11 @@ class LateWorkerIT {
     @Test
     void a_worker_that_stalls_before_its_send_may_not_send() {
         Held held = claimed();
+        Supplier<BeginAnswer> beginSend = readPayment(held);
 
         forceTakeoverAndAwaitSuccess(held);
 
-        assertThat(calls.begin(held.fence(), NextAction.SEND, PaymentRead.NOT_READ, 0, providers.get("ledger")::render))
+        assertThat(beginSend.get())
                 .isInstanceOf(BeginAnswer.Superseded.class);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
@@ -96,6 +98,14 @@ class LateWorkerIT {
         SHOP.capture(name, 2 * AMOUNT.minor(), AMOUNT.currency());
         return new Held(
                 name, key, new StalledWorker(intake, claims).acceptAndClaim(StackCaller.NAME, name, name, AMOUNT));
+    }
+
+    /** Reads the payment at the ledger, as before every send. Returns the worker's next step, which begins the send. */
+    private Supplier<BeginAnswer> readPayment(Held held) {
+        ProviderGateway ledger = providers.get("ledger");
+        FencedCalls.PreparedRead prepared = calls.prepareRead(held.fence());
+        PaymentRead read = ledger.readPayment(prepared.query()).read();
+        return () -> calls.begin(held.fence(), NextAction.SEND, read, prepared.readVersion(), ledger::render);
     }
 
     /** Ends the stalled worker's lease, so that the application takes the refund over. */

@@ -95,7 +95,8 @@ record InvariantQuery(String invariant, String holds, String sql) {
                     "SELECT CONCAT('job ', a.job_id, ' attempt ', a.attempt, ', ended as ', COALESCE(a.ended_as, '-'),"
                             + " ', has ', COUNT(t.id), ' records') FROM refund_attempts a LEFT JOIN refund_transitions t"
                             + " ON t.job_id = a.job_id AND t.attempt = a.attempt AND t.actor <> ''"
-                            + " AND t.cause IN ('claimed', 'taken_over', 'completed', 'rescheduled', 'failed', 'review')"
+                            + " AND t.cause IN ('claimed', 'taken_over', 'completed', 'rescheduled', 'failed', 'review',"
+ + " 'dispute_lost')"
                             + " GROUP BY a.job_id, a.attempt, a.ended_as"
                             + " HAVING COUNT(t.id) <> IF(a.ended_as IS NULL OR a.ended_as = 'taken_over', 1, 2)"),
             new InvariantQuery(

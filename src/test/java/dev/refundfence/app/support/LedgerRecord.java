@@ -16,6 +16,10 @@ public record LedgerRecord(JdbcClient books) {
     private static final String KEY =
             "IF(tx_id LIKE 'forgotten:%', SUBSTRING_INDEX(SUBSTRING_INDEX(tx_id, ':', 2), ':', -1), tx_id)";
 
+    /** Sends, lookups, and both requests of a payment's read. */
+    private static final String OUR_CALLS = " request_nonces WHERE caller = 'refunds' AND (path = '/ledger/v1/refunds'"
+            + " OR path LIKE '/ledger/v1/transactions/%' OR path LIKE '/ledger/v1/debits/%/refunds%')";
+
     public static LedgerRecord of(DataSource schema) {
         return new LedgerRecord(JdbcClient.create(schema));
     }
@@ -87,8 +91,7 @@ public record LedgerRecord(JdbcClient books) {
     /** A histogram, in ascending order: calls per clock second to the number of such seconds. */
     public Map<Long, Long> secondsByCalls() {
         Map<Long, Long> seconds = new TreeMap<>();
-        books.sql("SELECT COUNT(*) FROM request_nonces WHERE caller = 'refunds' AND (path = '/ledger/v1/refunds'"
-                        + " OR path LIKE '/ledger/v1/transactions/%') GROUP BY FLOOR(UNIX_TIMESTAMP(seen_at))")
+        books.sql("SELECT COUNT(*) FROM" + OUR_CALLS + " GROUP BY FLOOR(UNIX_TIMESTAMP(seen_at))")
                 .query(Long.class)
                 .list()
                 .forEach(calls -> seconds.merge(calls, 1L, Long::sum));
@@ -98,9 +101,7 @@ public record LedgerRecord(JdbcClient books) {
     /** The most of our calls that arrived within a second. */
     public long mostInOneSecond() {
         return books.sql("SELECT COALESCE(MAX(calls), 0) FROM (SELECT COUNT(*) OVER (ORDER BY UNIX_TIMESTAMP(seen_at)"
-                        + " RANGE BETWEEN 1 PRECEDING AND CURRENT ROW) AS calls FROM request_nonces"
-                        + " WHERE caller = 'refunds' AND (path = '/ledger/v1/refunds'"
-                        + " OR path LIKE '/ledger/v1/transactions/%')) c")
+                        + " RANGE BETWEEN 1 PRECEDING AND CURRENT ROW) AS calls FROM" + OUR_CALLS + ") c")
                 .query(Long.class)
                 .single();
     }

@@ -36,17 +36,26 @@ public record Purchase(String provider, String id) {
 
     /** Captures 100.00. */
     public static Purchase unregisteredAt(String provider) {
+        return capture(provider, 10_000);
+    }
+
+    private static Purchase capture(String provider, long minor) {
         var purchase = new Purchase(provider, fake(provider).paymentId(PAYMENTS.incrementAndGet()));
-        purchase.fake().capture(purchase.id, 10_000, "EUR");
+        purchase.fake().capture(purchase.id, minor, "EUR");
         return purchase;
     }
 
     /** Captures and registers 100.00. */
     public static Purchase at(String provider) {
-        Purchase purchase = unregisteredAt(provider);
+        return at(provider, 10_000);
+    }
+
+    public static Purchase at(String provider, long capturedMinor) {
+        Purchase purchase = capture(provider, capturedMinor);
         String body = """
-                {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR"}""";
-        Response registered = SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id));
+                {"provider":"%s","provider_payment_id":"%s","captured_minor":%d,"currency":"EUR"}""";
+        Response registered =
+                SHOP.put("/v1/payments/" + purchase.id, body.formatted(provider, purchase.id, capturedMinor));
         assertThat(registered.status()).as("%s", registered.body()).isEqualTo(201);
         return purchase;
     }
@@ -98,6 +107,16 @@ public record Purchase(String provider, String id) {
         assertThat(fake().signedWebhook(event)
                         .postTo(HTTP, URI.create(STACK.applicationUrl() + "/webhooks/" + provider)))
                 .isBetween(200, 204);
+    }
+
+    /** Opens or changes the payment's dispute, and delivers the event. {@code status} is the provider's name for it. */
+    public void reportDispute(String status) throws InterruptedException {
+        fake().dispute(id, status);
+        // Adyen's later events name only the dispute, whose id ends as the payment's does.
+        deliver(fake().events().stream()
+                .filter(event -> event.contains(id.substring(1)))
+                .toList()
+                .getLast());
     }
 
     // The shop. A refund's name need only be unique within its payment.

@@ -88,7 +88,9 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         var claims = new Claims(database, new Claims.Holder("A", any -> LEASE), any -> provider.account());
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
-        BeginAnswer answer = calls.begin(fence, NextAction.SEND, PaymentRead.NOT_READ, 0, provider::render);
+        FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));
+        PaymentRead read = provider.readPayment(prepared.query()).read();
+        BeginAnswer answer = calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
         }

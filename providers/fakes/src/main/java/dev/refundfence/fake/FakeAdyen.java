@@ -146,7 +146,7 @@ public final class FakeAdyen extends FakeProvider {
                 Set.of("NOTIFICATION_OF_CHARGEBACK", "CHARGEBACK").contains(status) ? payment.id() : "",
                 MERCHANT,
                 "the shop's order",
-                wireAmount(payment.captured(), payment.currency()),
+                wireAmount(disputedAmount(payment), payment.currency()),
                 payment.currency(),
                 status,
                 "true"));

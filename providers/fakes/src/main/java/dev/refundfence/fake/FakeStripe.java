@@ -38,6 +38,7 @@ public final class FakeStripe extends FakeProvider {
     private final Map<String, Long> applicationFees = new HashMap<>();
     private final Map<String, Long> amountsLeftOutOfTotal = new HashMap<>();
     private final Map<String, String> nextRefusalByPayment = new HashMap<>();
+    private final Map<String, String> lastingRefusalByPayment = new HashMap<>();
     private final Map<String, String> refundReasonByPayment = new HashMap<>();
     private final Map<String, String> refundCurrencies = new HashMap<>();
     private final Map<String, Long> uncapturedAmounts = new HashMap<>();
@@ -229,6 +230,11 @@ public final class FakeStripe extends FakeProvider {
         nextRefusalByPayment.put(payment, errorFields);
     }
 
+    /** Like {@link #refuseNext}, but for every refund request of this payment from now on. */
+    public synchronized void refuseAlways(String payment, String errorFields) {
+        lastingRefusalByPayment.put(payment, errorFields);
+    }
+
     /** This payment's pending, cancelled or failed refunds show {@code reason} as their {@code pending_reason} or {@code failure_reason}. */
     public synchronized void setRefundReason(String payment, String reason) {
         refundReasonByPayment.put(payment, reason);
@@ -290,7 +296,7 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     Reply refundOrRefuse(RefundRequest send) {
-        String refusal = nextRefusalByPayment.remove(send.payment());
+        String refusal = lastingRefusalByPayment.getOrDefault(send.payment(), nextRefusalByPayment.remove(send.payment()));
         if (refusal != null) {
             return error(400, "invalid_request_error", refusal);
         }
@@ -505,7 +511,7 @@ public final class FakeStripe extends FakeProvider {
             "payment_intent":%5$s,"charge":"%6$s","status":"%4$s"}\
             """.formatted(
                         payment.id(),
-                        payment.captured(),
+                        disputedAmount(payment),
                         lowerCaseCurrencyOf(payment.id()),
                         disputeStatusByPayment.get(payment.id()),
                         intentIdJson(payment.id()),

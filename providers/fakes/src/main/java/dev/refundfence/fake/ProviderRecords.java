@@ -51,6 +51,7 @@ public abstract class ProviderRecords {
 
     private final Map<String, List<Refund>> refundsByPayment = new HashMap<>();
     private final Map<String, String> paymentByRefundId = new HashMap<>();
+    private final Map<String, Long> partialDisputeAmounts = new HashMap<>();
     private Duration clockOffset = Duration.ZERO;
     private InstantSource clock = InstantSource.system();
 
@@ -148,6 +149,15 @@ public abstract class ProviderRecords {
         if (payments.containsKey(payment)) {
             onDisputeChanged(payment(payment), status);
         }
+    }
+
+    /** From now on this payment's dispute is about this amount only. Only the fakes of Stripe and Adyen show that. */
+    public synchronized void limitDisputeTo(String payment, long amount) {
+        partialDisputeAmounts.put(payment, amount);
+    }
+
+    long disputedAmount(Payment payment) {
+        return partialDisputeAmounts.getOrDefault(payment.id(), payment.captured());
     }
 
     /** Moves the provider's clock forward, so that idempotency keys and access tokens expire. */
