@@ -75,6 +75,7 @@ class DuplicateRuleIT {
         purchase.reportDispute(open);
         purchase.ask(REFUND, 15_000);
         assertHeld(purchase);
+        purchase.rows().age(Duration.ofDays(30));
 
         purchase.reportDispute(lost);
         awaitPayout(purchase, purchase.key(REFUND), 15_000);
@@ -174,6 +175,7 @@ class DuplicateRuleIT {
         Response cancel =
                 OPERATORS.post(SUPPORT, "/refunds/" + Purchase.CALLER + "/" + purchase.key(REFUND) + "/cancel", "");
         assertThat(cancel.status()).as("%s", cancel.body()).isEqualTo(200);
+        purchase.rows().age(Duration.ofDays(30));
         purchase.reportDispute(won);
 
         assertShopIsTold(purchase, "cancelled");

@@ -124,7 +124,7 @@ class RealCasesIT {
                 "the refusal",
                 "button",
                 () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
-        assertThat(SHOP.refunds().cancel("button")).isEqualTo(Cancellation.ALREADY_BEGUN);
+        assertThat(SHOP.state("button")).isEqualTo("manual_review");
         assertThat(run("button").describe().getExecution()).isEqualTo(cancelled);
         resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
         assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())

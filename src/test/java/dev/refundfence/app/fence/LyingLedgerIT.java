@@ -1,5 +1,9 @@
 package dev.refundfence.app.fence;
 
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.junit.jupiter.params.ParameterizedTest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
@@ -41,13 +45,18 @@ class LyingLedgerIT {
         shop.close();
     }
 
-    @Test
-    void a_refund_that_is_hidden_after_its_reply_was_cut_is_sent_again_by_the_same_key_and_moves_money_once() {
-        asked("hidden", "webhook_never", "cut_reply times=1", "hide");
+    @ParameterizedTest
+    @ValueSource(strings = {"cut_reply", "answer_500"})
+    void read_stops_the_resend_of_a_hidden_refund(String fault) {
+        String key = "hidden-" + fault;
+        asked(key, "webhook_never", fault + " times=1", "hide");
+        shop.await("the stop", key, () -> shop.refusedCalls(key).contains("send refunds_unexplained"));
 
-        succeeds("hidden");
+        shop.ledger().clearFaults();
 
-        assertThat(shop.attempts("hidden")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
+        succeeds(key);
+        assertThat(shop.attempts(key)).startsWith("send unknown", "reconcile not_found");
+        assertThat(sends(key)).containsExactly("send unknown");
     }
 
     @Test
@@ -74,16 +83,6 @@ class LyingLedgerIT {
         assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
     }
 
-    @Test
-    void an_error_after_the_money_moved_is_no_failure_however_often_it_comes_again() {
-        asked("error", "webhook_never", "answer_500 times=2", "hide");
-
-        succeeds("error");
-
-        assertThat(shop.attempts("error"))
-                .containsExactly(
-                        "send unknown", "reconcile not_found", "send unknown", "reconcile not_found", "send succeeded");
-    }
 
     @Test
     void a_look_up_that_was_one_too_many_says_nothing_about_the_send_before_it() {
