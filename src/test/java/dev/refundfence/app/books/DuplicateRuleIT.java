@@ -1,5 +1,9 @@
 package dev.refundfence.app.books;
 
+import dev.refundfence.app.support.Shop;
+
+import org.junit.jupiter.api.AutoClose;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
@@ -37,6 +41,9 @@ class DuplicateRuleIT {
     private static final Operator SUPPORT = SharedStack.STACK.operators().first();
     private static final Operator APPROVER = SharedStack.STACK.operators().second();
     private static DeskClient desk;
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(SharedStack.STACK, Purchase.CALLER);
 
     @Autowired
     private WorkList workList;
@@ -197,7 +204,9 @@ class DuplicateRuleIT {
 
         assertShopIsTold(purchase, "paid_another_way");
         assertThat(purchase.refund(REFUND).text("failure_code")).isEqualTo("already_paid");
-        assertThat(events(purchase)).doesNotContain("refund.failed");
+        Waits.await()
+                .untilAsserted(() -> assertThat(deliveredEvents(purchase))
+                        .containsOnly("refund.accepted", "refund.manual_review", "refund.paid_another_way"));
         assertThat(purchase.request(REFUND, 3_000).brief()).isEqualTo("200 paid_another_way");
         assertThat(paid(purchase)).containsExactly(3_000L);
         assertThat(inbox(purchase)).isEmpty();
@@ -248,10 +257,10 @@ class DuplicateRuleIT {
         assertThat(inbox(purchase)).containsExactly("held_disputed");
     }
 
-    /** The shop reads this state, and its webhook endpoint receives the event of the same name. */
+    /** The shop reads this state, and the refund's newest event says the same. */
     private static void assertShopIsTold(Purchase purchase, String state) {
         assertThat(purchase.state(REFUND)).as(purchase.summary()).isEqualTo(state);
-        Waits.await().untilAsserted(() -> assertThat(events(purchase)).contains("refund." + state));
+        assertThat(SHOP.events(purchase.key(REFUND))).endsWith("refund." + state);
     }
 
     /** The provider's count: each refund that it has paid or is paying, whoever made it. */
@@ -259,7 +268,7 @@ class DuplicateRuleIT {
         return purchase.fake().paidOrPendingAmounts(purchase.id());
     }
 
-    private static List<String> events(Purchase purchase) {
+    private static List<String> deliveredEvents(Purchase purchase) {
         return SharedStack.RECEIVER.arrivals.stream()
                 .filter(arrival -> arrival.body().contains('"' + purchase.key(REFUND) + '"'))
                 .map(Receiver.Arrival::json)
