@@ -89,7 +89,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
         ClaimAnswer claim = claims.claim(key, UUID.randomUUID(), null);
         Fence fence = Objects.requireNonNull(claim.fence());
         FencedCalls.PreparedRead prepared = Objects.requireNonNull(calls.prepareRead(fence));
-        PaymentRead read = provider.readPayment(prepared.query()).read();
+        PaymentRead read = provider.readPayment(prepared.query(), List::of).read();
         BeginAnswer answer = calls.begin(fence, NextAction.SEND, read, prepared.readVersion(), provider::render);
         if (!(answer instanceof BeginAnswer.Begun begun)) {
             throw new IllegalStateException("worker A may not send: " + answer);
