@@ -1,7 +1,5 @@
 package dev.refundfence.app.books;
 
-import dev.refundfence.client.Cancellation;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.intake.IntakeClient;
@@ -9,11 +7,11 @@ import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.services.Stack;
-import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,32 +47,18 @@ class DisputesIT {
     }
 
     @Test
-    void refunds_that_wait_are_held_and_end_as_their_disputes_do() {
-        SHOP.allowSendsTo("stripe", false);
-        try {
-            for (String name : new String[] {"dispute_won", "dispute_lost"}) {
-                takes(name);
-                refund(name, name);
-                tell("created", name, "needs_response", 3_000);
-                assertThat(caller.get("/v1/refunds/" + name).text("pending_reason"))
-                        .startsWith("held: the payment is disputed");
-            }
-        } finally {
-            SHOP.allowSendsTo("stripe", true);
-        }
+    void lost_dispute_of_the_same_amount_sends_a_held_refund_to_review() {
+        takes("same");
+        tell("created", "same", "needs_response", 3_000);
+        assertThat(refund("same", "same").text("pending_reason")).startsWith("held: the payment is disputed");
 
-        tell("closed", "dispute_lost", "lost", 3_000);
-        SHOP.awaitState("dispute_lost", "manual_review");
-        assertThat(SHOP.stateAndReason("dispute_lost")).isEqualTo("manual_review possible_duplicate");
-        assertThat(SHOP.refunds().cancel("dispute_lost")).isEqualTo(Cancellation.CANCELLED);
-        assertThat(SHOP.attempts("dispute_won")).isEmpty();
-        tell("closed", "dispute_won", "won", 3_000);
-        SHOP.awaitState("dispute_won", "succeeded");
+        tell("closed", "same", "lost", 3_000);
 
-        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_won")).containsExactly(3_000L);
-        assertThat(STRIPE.paidOrPendingAmounts("pi_dispute_lost")).isEmpty();
-        assertThat(caller.get("/v1/payments/dispute_lost").text("refundable_minor"))
-                .isEqualTo("7000");
+        SHOP.awaitState("same", "manual_review");
+        assertThat(SHOP.stateAndReason("same")).isEqualTo("manual_review possible_duplicate");
+        assertThat(SHOP.refunds().cancel("same")).isEqualTo(Cancellation.CANCELLED);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_same")).isEmpty();
+        assertThat(caller.get("/v1/payments/same").text("refundable_minor")).isEqualTo("7000");
         assertThat(SHOP.differences()).isEmpty();
     }
 

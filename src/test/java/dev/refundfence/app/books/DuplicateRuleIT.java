@@ -1,25 +1,23 @@
 package dev.refundfence.app.books;
 
-import dev.refundfence.app.support.Shop;
-
-import org.junit.jupiter.api.AutoClose;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.app.intake.IntakeClient.Response;
-import dev.refundfence.services.StackOperators.Operator;
+import dev.refundfence.app.support.Shop;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
-import dev.refundfence.services.Waits;
 import dev.refundfence.http.webhook.Receiver;
+import dev.refundfence.services.StackOperators.Operator;
+import dev.refundfence.services.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

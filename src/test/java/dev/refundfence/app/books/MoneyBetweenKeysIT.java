@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
 /**
  * Scenarios in which a customer could be paid twice, or money could be lost from our records, although no key is paid twice. Each checks
@@ -87,9 +86,6 @@ class MoneyBetweenKeysIT {
         SHOP.awaitState("slowbank", "succeeded");
         ends(payment, "'nothing moved' refused", "Stripe moved [3000], refunded 3000, outside 0, refundable 7000");
     }
-
-
-
 
     /** One operator may refund and decide up to 50.00 CHF alone. */
     @Test
@@ -162,7 +158,7 @@ class MoneyBetweenKeysIT {
         payment.backdateCalls("2 HOUR");
 
         assertThat(payment.propose("paid_another_way", "").brief())
-.isEqualTo(disputed ? "409 not_applicable" : "409 may_be_paid");
+                .isEqualTo(disputed ? "409 not_applicable" : "409 may_be_paid");
         ends(
                 payment,
                 "transfer refused",

@@ -2,31 +2,18 @@ package dev.refundfence.app.books;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.cli.CommandFixture;
-import dev.refundfence.app.cli.Commands;
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.fake.FakeStripe;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** News about a payment of 100.00 ends the reviews of its refunds without an operator. */
 @EndToEndTest
 @Tag("slow")
 class NewsWakesRefundsIT {
     private static final OperatorProbe OPERATORS = new OperatorProbe(SharedStack.STACK);
-
-
 
     @Test
     void a_refund_is_sent_when_a_return_has_made_room() throws InterruptedException {
@@ -51,7 +38,6 @@ class NewsWakesRefundsIT {
         purchase.assertPaidOnce(7_000);
     }
 
-
     private static Purchase inReviewBesideDashboardRefund() {
         Purchase purchase = Purchase.at("stripe");
         purchase.fake().refundInDashboard(purchase.id(), 7_000);
@@ -60,9 +46,6 @@ class NewsWakesRefundsIT {
         assertThat(purchase.refund("waits").text("review_reason")).isEqualTo("exceeds_refundable");
         return purchase;
     }
-
-
-
 
     private static int outflows(Purchase purchase, String condition) {
         return OPERATORS

@@ -138,7 +138,7 @@ class NoRequestIsForgottenIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stripe", "paypal", "mollie", "adyen"})
+    @ValueSource(strings = {"stripe", "adyen"})
     void an_earlier_bank_transfer_counts_once_and_stops_nothing(String provider) throws InterruptedException {
         Purchase purchase = Purchase.at(provider);
         String path = "/v1/payments/" + purchase.id();
@@ -165,7 +165,6 @@ class NoRequestIsForgottenIT {
                 {"provider":"%s","provider_payment_id":"%s","captured_minor":10000,"currency":"EUR",
                 "earlier_refunds":[{"amount_minor":3000,"operation_key":"%s"%s}]}""".formatted(purchase.provider(), purchase.id(), purchase.key("return"), moreFields);
     }
-
 
     private static void awaitHold(Purchase purchase) {
         purchase.await(

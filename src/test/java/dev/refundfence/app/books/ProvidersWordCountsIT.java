@@ -7,11 +7,7 @@ import dev.refundfence.app.intake.IntakeClient.Response;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.RefusalScene;
-import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.fake.FakeProvider;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +15,6 @@ import org.junit.jupiter.api.Test;
 @EndToEndTest
 @Tag("slow")
 class ProvidersWordCountsIT {
-
-
 
     @Test
     void a_shop_that_ends_its_own_check_does_not_end_adyens_chargeback() throws InterruptedException {

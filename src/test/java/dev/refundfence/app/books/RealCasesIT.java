@@ -12,7 +12,6 @@ import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.app.support.TestSql;
-
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund.State;
 import dev.refundfence.core.Money;

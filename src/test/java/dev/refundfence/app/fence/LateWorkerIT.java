@@ -1,7 +1,5 @@
 package dev.refundfence.app.fence;
 
-import java.util.function.Supplier;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.support.EndToEndTest;
@@ -27,6 +25,7 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.services.StackCaller;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -85,8 +84,7 @@ class LateWorkerIT {
 
         forceTakeoverAndAwaitSuccess(held);
 
-        assertThat(beginSend.get())
-                .isInstanceOf(BeginAnswer.Superseded.class);
+        assertThat(beginSend.get()).isInstanceOf(BeginAnswer.Superseded.class);
         assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }

@@ -143,7 +143,7 @@ class UnfinishedAtProviderIT {
         purchase.awaitDecision(REFUND, Duration.ofDays(10));
         assertThat(purchase.refund(REFUND).text("review_reason")).isEqualTo("outcome_unknown");
         assertThat(page(purchase))
-                .contains("cannot find the refund")
+                .contains("The provider accepted the refund, and no longer knows it")
                 .doesNotContain("No action", "has not finished it");
         purchase.rows().age(Duration.ofHours(2));
         Purchase.approve(purchase.propose(REFUND, "confirm_nothing_moved", ""));

@@ -96,7 +96,7 @@ record InvariantQuery(String invariant, String holds, String sql) {
                             + " ', has ', COUNT(t.id), ' records') FROM refund_attempts a LEFT JOIN refund_transitions t"
                             + " ON t.job_id = a.job_id AND t.attempt = a.attempt AND t.actor <> ''"
                             + " AND t.cause IN ('claimed', 'taken_over', 'completed', 'rescheduled', 'failed', 'review',"
- + " 'dispute_lost')"
+                            + " 'dispute_lost')"
                             + " GROUP BY a.job_id, a.attempt, a.ended_as"
                             + " HAVING COUNT(t.id) <> IF(a.ended_as IS NULL OR a.ended_as = 'taken_over', 1, 2)"),
             new InvariantQuery(

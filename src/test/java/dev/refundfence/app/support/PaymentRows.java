@@ -64,10 +64,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
         betweenClaims(sql -> shift(sql, time.negated(), column -> true));
     }
 
-    /** Lets time pass for the payment now, as for a worker that is frozen in the middle of its claim. */
-    public void ageAtOnce(Duration time) {
-        OWNER.write(sql -> shift(sql, time.negated(), column -> true));
-    }
 
     /** Puts off whatever is scheduled for the payment. */
     public void postpone(Duration time) {

@@ -296,7 +296,8 @@ public final class FakeStripe extends FakeProvider {
 
     @Override
     Reply refundOrRefuse(RefundRequest send) {
-        String refusal = lastingRefusalByPayment.getOrDefault(send.payment(), nextRefusalByPayment.remove(send.payment()));
+        String refusal =
+                lastingRefusalByPayment.getOrDefault(send.payment(), nextRefusalByPayment.remove(send.payment()));
         if (refusal != null) {
             return error(400, "invalid_request_error", refusal);
         }
