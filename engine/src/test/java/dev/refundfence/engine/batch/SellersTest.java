@@ -28,6 +28,7 @@ import dev.refundfence.engine.report.BacklogCounts;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Orphans;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeProvider.Fault;
 import dev.refundfence.fake.FakeStripe;
 import dev.refundfence.provider.ProviderContract;
@@ -367,7 +368,7 @@ class SellersTest {
                 null,
                 true,
                 null);
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     @Test
@@ -501,7 +502,7 @@ class SellersTest {
                 new Money(1_500, "EUR"),
                 ValidRefundRequest.Extras.NONE,
                 payment(number, seller));
-        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, null);
+        return new RefundRequests(store.acceptances, store.payments, registrations).accept(request, Requester.SHOP);
     }
 
     private long job(int number) {
