@@ -64,7 +64,6 @@ public record PaymentRows(String caller, String paymentId, String providerPaymen
         betweenClaims(sql -> shift(sql, time.negated(), column -> true));
     }
 
-
     /** Puts off whatever is scheduled for the payment. */
     public void postpone(Duration time) {
         betweenClaims(sql -> shift(sql, time, SCHEDULE.asMatchPredicate()));

@@ -95,7 +95,6 @@ public final class SharedStack {
                                         "gallery",
                                         "antiques",
                                         "cases",
-                                        "by-hand",
                                         "disputes",
                                         "reads",
                                         "approvals",
