@@ -42,12 +42,16 @@ class LyingLedgerIT {
     }
 
     @Test
-    void a_refund_that_is_hidden_after_its_reply_was_cut_is_sent_again_by_the_same_key_and_moves_money_once() {
-        asked("hidden", "webhook_never", "cut_reply times=1", "hide");
+    void read_stops_the_resend_of_a_hidden_refund() {
+        String key = "hidden";
+        asked(key, "webhook_never", "answer_500 times=1", "hide");
+        shop.await("the stop", key, () -> shop.refusedCalls(key).contains("send refunds_unexplained"));
 
-        succeeds("hidden");
+        shop.ledger().clearFaults();
 
-        assertThat(shop.attempts("hidden")).containsExactly("send unknown", "reconcile not_found", "send succeeded");
+        succeeds(key);
+        assertThat(shop.attempts(key)).startsWith("send unknown", "reconcile not_found");
+        assertThat(sends(key)).containsExactly("send unknown");
     }
 
     @Test
@@ -72,17 +76,6 @@ class LyingLedgerIT {
 
         isReviewed("never-shown", "outcome_unknown", "REFUND 1 x 1500");
         assertThat(shop.attempts("never-shown")).containsOnly("send unknown", "reconcile not_found");
-    }
-
-    @Test
-    void an_error_after_the_money_moved_is_no_failure_however_often_it_comes_again() {
-        asked("error", "webhook_never", "answer_500 times=2", "hide");
-
-        succeeds("error");
-
-        assertThat(shop.attempts("error"))
-                .containsExactly(
-                        "send unknown", "reconcile not_found", "send unknown", "reconcile not_found", "send succeeded");
     }
 
     @Test
