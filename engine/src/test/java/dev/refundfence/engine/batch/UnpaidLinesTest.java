@@ -17,11 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -138,7 +139,7 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batch(id).endedAt()).isNull();
@@ -209,7 +210,7 @@ class UnpaidLinesTest {
     void lines_are_not_marked_as_handled_before_a_new_failure_is_counted() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
 
         // The first click finds that a count is due, and the second that it is under way.
         for (int click = 0; click < 2; click++) {
@@ -236,7 +237,7 @@ class UnpaidLinesTest {
         shop.approved(List.of(line("k-1", "order-1", 1_500L)));
         shop.runWithoutSends();
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batch(first).unhandledLines()).isOne();
@@ -255,7 +256,7 @@ class UnpaidLinesTest {
             shop.runWithoutSends();
         }
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batches.listWithUnhandledLines(10))
@@ -280,7 +281,7 @@ class UnpaidLinesTest {
         shop.store.asOwner(
                 "UPDATE batch_verdicts SET verdict = 'refused', code = 'balance_undecided' WHERE line = 1 AND batch_id = "
                         + second);
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batches.markHandled(second, "ann", 1, "c is not ours")).isInstanceOf(Batches.Answer.Done.class);
@@ -365,6 +366,11 @@ class UnpaidLinesTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("possible_duplicate");
+    }
+
+    private void decline(String key) {
+        shop.store.conclude(
+                shop.store.claimed(shop.job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
     }
 
     private long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {

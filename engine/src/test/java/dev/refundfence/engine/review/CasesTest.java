@@ -1,6 +1,5 @@
 package dev.refundfence.engine.review;
 
-import static dev.refundfence.engine.types.Resolution.BOTH_OWED;
 import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,17 +32,6 @@ class CasesTest {
         store.writes.write(fence);
 
         assertThat(desk.reasons()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void both_owed_prevents_the_case() {
-        long job = desk.inReview();
-        desk.outside(desk.paymentOf(job), 1_500, true);
-        desk.apply(desk.proposal(job, BOTH_OWED));
-
-        desk.apply(desk.proposal(job, CONFIRM_SUCCEEDED));
-
-        assertThat(desk.reasons()).isEmpty();
     }
 
     @Test

@@ -175,7 +175,7 @@ class DuplicatesTest extends ReadablePayment {
     void both_owed_for_a_manual_payout_does_not_cover_a_send() {
         turn(books.accept(3_000));
         long job = books.accept(3_000);
-        store.toReview(store.claimed(job));
+        putInReview(job);
         apply(job, Resolution.BOTH_OWED);
 
         refundInDashboard();

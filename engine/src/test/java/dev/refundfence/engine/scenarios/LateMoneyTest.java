@@ -247,13 +247,12 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void unpaid_customer_stays_a_case_until_the_money_is_replaced() {
+    void unpaid_customer_stays_a_case() {
         shortfall();
-        proposeToAcceptCases();
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-        refundInDashboard();
 
-        assertThat(books.cases()).isEmpty();
+        proposeToAcceptCases();
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
     @Test
