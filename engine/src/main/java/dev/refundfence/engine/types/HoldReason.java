@@ -7,7 +7,7 @@ import dev.refundfence.core.LowerCaseEnum;
  * cause is gone.
  */
 public enum HoldReason implements LowerCaseEnum {
-    DISPUTED("the payment is disputed; it is sent if the dispute is won, and fails if it is lost"),
+    DISPUTED("the payment is disputed; the refund waits until the dispute is decided"),
     APPROVAL("it is sent when an operator has approved it");
 
     private final String explanation;

@@ -12,6 +12,7 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -50,6 +51,18 @@ class ManualPayoutTest extends ReadablePayment {
         }
 
         assertTransferIsRefused(job, Obstacle.MAY_BE_PAID);
+    }
+
+    @Test
+    void can_follow_a_return_at_once() {
+        long job = books.accept(3_000);
+        turn(job);
+        DashboardProvider.Refund paid = provider.refunds.getFirst();
+        paid.status = ReportedRefund.Status.FAILED;
+        books.tell(provider.event(paid, DashboardProvider.Form.FULL));
+        books.lookUp();
+
+        assertThat(proposeTransfer(job)).isInstanceOf(ResolutionAnswer.AwaitingApproval.class);
     }
 
     @Test

@@ -19,6 +19,13 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     /** For a decision that ends the refund as not paid by the provider, after which it is no longer looked up. */
     @Nullable
     Refused refusalToEndUnpaid() {
+
+        // The provider has answered every send, and has failed or returned the refund. The shop could retry at once
+        // too.
+        if (history.state().isClosed() && facts().lastUnansweredSendAt().isEmpty()) {
+            return null;
+        }
+
         Refused refused = refusalWhileSendMayArrive();
         return refused == null ? refusalUntilLookedUp() : refused;
     }

@@ -71,8 +71,13 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         if (!isApplicable(resolution)) {
             return new Refused(
                     Obstacle.NOT_APPLICABLE,
-                    resolution.word() + " does not apply as things stand; what applies: "
-                            + applicableResolutions().map(Resolution::word).toList());
+                    facts.job() != null && facts.refund().state() == RefundState.READY
+                            ? resolution.word()
+                                    + " does not apply to a refund that is waiting; to stop the refund, cancel it"
+                            : resolution.word() + " does not apply as things stand; what applies: "
+                                    + applicableResolutions()
+                                            .map(Resolution::word)
+                                            .toList());
         }
         Refused named = refusalOfDetails(resolution, loaded);
         return named == null ? refusalByCurrentFacts(resolution, loaded) : named;
