@@ -408,8 +408,8 @@ CREATE TABLE batches (
     pause           VARCHAR(16)  NULL,
     -- Why the batch is paused or cancelled, or why its check is waiting.
     note            VARCHAR(500) NULL,
-    -- Set if this batch retries another's unpaid lines: that batch, and
-    -- the last source line that was examined. source_line is null once all unpaid lines are copied.
+    -- Set if this batch retries another's unpaid lines: that batch, and the last source line that was examined.
+    -- source_line is null once all unpaid lines are copied.
     source_id       BIGINT       NULL,
     source_line     INT          NULL,
 

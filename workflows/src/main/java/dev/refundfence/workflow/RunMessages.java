@@ -147,8 +147,7 @@ final class RunMessages {
         RefundRequest refund =
                 RefundRequest.keyOnly(input.caller(), operationKey == null ? input.operationKey() : operationKey);
         requireUpdateBelongsHere(RefundRequestValidator.keyIfValid(refund));
-        // Wait for requests that are still being stored. This keeps a request and its cancel in the order in which they
-        // came.
+        // Wait for requests that are still being stored, so that a request and its cancel keep their order.
         Workflow.await(() -> acceptsInProgress == 0 && (inputAcceptance == null || inputAcceptance.isCompleted()));
         CancelAnswer answer =
                 localStep("cancel " + RefundRequestValidator.describe(refund)).cancel(refund.signed(signature));

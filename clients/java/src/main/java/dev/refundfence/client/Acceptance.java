@@ -9,8 +9,8 @@ public sealed interface Acceptance {
     record Accepted() implements Acceptance {}
 
     /**
-     * The same refund was accepted earlier, perhaps by a first try of this call whose reply was lost. Or its key was cancelled before this request arrived.
-     * {@link RefundClient#status} shows what became of it.
+     * The same refund was accepted earlier, perhaps by a first try of this call whose reply was lost. Or its key was cancelled before
+     * this request arrived. {@link RefundClient#status} shows what became of it.
      */
     record AlreadyAccepted() implements Acceptance {}
 

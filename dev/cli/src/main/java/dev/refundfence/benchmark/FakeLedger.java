@@ -21,7 +21,7 @@ final class FakeLedger {
     static final String SEND_PATH = "/ledger/v1/refunds";
     static final String LOOK_UP_PATH = "/ledger/v1/transactions/";
 
-    /** How long each measured design waits for this provider's reply.  */
+    /** How long each measured design waits for this provider's reply. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(9);
 
     private static final String DEBITS_PATH = "/ledger/v1/debits/";

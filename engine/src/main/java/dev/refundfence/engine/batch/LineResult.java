@@ -49,7 +49,7 @@ public record LineResult(
     /** The code of a line that looks repeated, if its batch was started without a confirmation of such lines. */
     public static final String REPEAT_UNCONFIRMED = "repeat_unconfirmed";
 
-    /** The code of a line whose key names a refund that has ended unpaid. Checking the batch again gives it a successor key. */
+    /** The code of a line whose key's refund has failed or was cancelled with its batch. Checking again gives it a successor key. */
     public static final String KEY_ENDED_UNPAID = "key_ended_unpaid";
 
     /** The code of a line that was to be checked again, but whose content was erased before. */
@@ -68,7 +68,10 @@ public record LineResult(
         CANCELLED,
         /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
-        /** The line is left out, repeats an existing refund or an earlier line, or was paid another way. {@link LineResult#state} says whether that refund is paid. */
+        /**
+         * The line is left out, repeats an existing refund or an earlier line, or was paid another way. {@link LineResult#state} says
+         * whether its refund is paid.
+         */
         SKIPPED;
 
         /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */

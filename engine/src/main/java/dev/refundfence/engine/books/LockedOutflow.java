@@ -343,7 +343,7 @@ public final class LockedOutflow {
         setPayment(null);
     }
 
-    /** Marks it as an earlier refund that the caller declared: it lowers the balance, but stops no new refund as a possible duplicate. */
+    /** Marks it as an earlier refund that the caller declared: it lowers the balance, and the shop's later requests have seen it. */
     public void markAsDeclaredEarlierRefund() {
         row.setSource(ReportSource.HISTORY);
     }
@@ -355,8 +355,6 @@ public final class LockedOutflow {
         }
         linkToRefund(job);
         row.setAssigned(true);
-        // Operators may have decided (both_owed) that the customer is owed this outflow and the refund separately. Such
-        // a decision applies only to money that was counted before it, so a new counted_at cancels it.
         row.setCountedAt(now);
     }
 

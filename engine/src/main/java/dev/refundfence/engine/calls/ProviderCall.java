@@ -33,9 +33,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the one provider call that a worker's claim on a refund allows: a transaction ("begin-call") records the call unless a newer claim
- * has replaced this one; then this class sends or looks up the refund, and stores the result. No lock or database connection is held during
- * the call. A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
+ * Makes the one provider call that a worker's claim on a refund allows. Before a send, it reads the payment if the provider allows that.
+ * A transaction ("begin-call") records the call unless a newer claim has replaced this one; then this class sends or looks up the refund,
+ * and stores the result. No lock or database connection is held during the call.
+ *
+ * <p>A result that cannot be stored is kept in memory and retried until the database is back. Thread-safe.
  */
 public final class ProviderCall {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderCall.class);

@@ -25,7 +25,7 @@ public final class OperatorActions {
         REQUEST_REFUND,
         /** An operator requested a refund that needed no second operator. */
         REFUND_ALONE,
-        /** An operator cancelled an unsent refund that an operator had requested. */
+        /** An operator cancelled a refund that cannot have been paid. */
         CANCEL_REFUND,
         /** A caller corrected a payment's registration. The log names that caller in place of an operator. */
         CORRECT_PAYMENT,

@@ -102,7 +102,7 @@ public final class FencedCalls {
      * Decides whether this claim's call may be made now. Call the provider only on {@code Begun}, and never after a
      * {@link CommitUnknownException}. The reason for a refusal is stored with the claim, for {@link FencedWrites} to act on.
      *
-     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ}  if there was no read
+     * @param read the payment as fetched from the provider; {@link PaymentRead#NOT_READ} if there was no read
      * @param readVersion the version from {@link #prepareRead}; {@code read} is ignored if the payment's version has changed since
      * @param request renders the request text; must be pure. Returns null if the stored request does not match the refund
      * @throws IllegalStateException if the claim was granted for a send and {@code kind} is a look-up, or the reverse

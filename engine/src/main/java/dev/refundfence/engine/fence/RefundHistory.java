@@ -109,9 +109,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 : null;
     }
 
-    /**
-     * Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it.
-     */
+    /** Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it. */
     boolean isCancelRequested() {
         return pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid();
     }

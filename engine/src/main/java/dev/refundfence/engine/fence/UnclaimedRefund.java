@@ -75,7 +75,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
     }
 
-    /** Ends the review with a send, because the possible duplicate paid for something else. {@code seenMinor}: its sum. */
+    /** Ends the review with a send, because the external money was for something else. {@code seenMinor} is that money's sum. */
     public void sendAsAlsoOwed(long seenMinor) {
         refund.row.setSeenMinor(seenMinor);
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
@@ -94,7 +94,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
-        // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
+        // The refund's batch is cancelled, so report "cancelled". After "failed" the caller might request it again.
         if (refund.history().isCancelledForOperators() && refund.state() == RefundState.MANUAL_REVIEW) {
             row.setFailureCode(StopReason.BATCH_CANCELLED.word());
             cancel();

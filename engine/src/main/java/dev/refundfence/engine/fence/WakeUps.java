@@ -152,8 +152,8 @@ public final class WakeUps {
                     && review == history.reviewReasonOfLastRefusal()
                     && !history.mayCurrentKeyHavePaid();
 
-            // The gate would stop a refund with a waiting proposal anyway, and the proposal could then no longer be
-            // approved.
+            // The gate would stop a refund with a waiting proposal anyway,
+            // and the proposal could then no longer be approved.
             if ((isDeclineOver || (stop != null && isCauseThatMayBeOver.test(stop))) && !refund.hasWaitingProposal()) {
                 new UnclaimedRefund(refund, Transitions.SYSTEM_ACTOR, "its payment has changed")
                         .resume(isDeclineOver ? NextAction.SEND : refund.row.getNextAction());

@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
  *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is recorded as paying our
  *       refund, which is then not sent. If it was sent already, operators are asked about the double payment.
- *   <li>Without a key, it stops no later refund if nobody has asked for a refund of the payment yet. Otherwise it may have paid such a
- *       request, and is checked as a possible double payment like any refund that we did not send.
+ *   <li>Without a key, the shop's later requests have seen it if nobody has asked for a refund of the payment yet. Otherwise it may have
+ *       paid such a request, and is external money like any refund that we did not send.
  * </ul>
  *
  * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.

@@ -682,8 +682,8 @@ public final class RefundIntake {
         row.setBatchId(requester instanceof Requester.Batch batch ? batch.id() : null);
         row.setLane(row.getBulk() && !(requester instanceof Requester.Operator) ? Lane.BULK : Lane.SINGLE);
 
-        // An operator may ask under the caller's key without knowing its metadata. The caller's own request is then a
-        // repeat.
+        // An operator may ask under the caller's key without knowing its metadata.
+        // The caller's own request is then a repeat.
         boolean lacksCallersMetadata =
                 requester.operatorName() != null && request.extras().metadata().isEmpty();
         SentFields.store(row, request.extras(), contract.fields().sendsMetadata() && !lacksCallersMetadata);

@@ -149,7 +149,7 @@ record ResolutionEffects(
             case SEND_AGAIN -> decided.sendAgain();
             case SEND_WITHOUT_REVERSAL -> decided.sendWithoutReversal();
             case BOTH_OWED -> {
-                // In any other review the answer is for a manual payout, which has seen more than a send would.
+                // Otherwise the answer covers only a manual payout, which reads it from the stored decision.
                 if (rules.facts().isInReviewAsPossibleDuplicate()) {
                     decided.sendAsAlsoOwed(proposed.row().getSeenMinor());
                 }

@@ -17,7 +17,10 @@ public enum Resolution implements LowerCaseEnum {
     SEND_WITHOUT_REVERSAL,
     /** External money has already paid the customer. The refund ends as paid another way. Any difference is a new refund. */
     ALREADY_PAID,
-    /** The external money was for something else, and counts as seen from now on. If it caused the review, the refund is sent. */
+    /**
+     * The external money was for something else. In a {@code possible_duplicate} review, the refund has seen it from now on, and returns to
+     * the gate. Otherwise the answer covers only a manual payout of the refund.
+     */
     BOTH_OWED,
     /** The provider has paid the refund: record it as succeeded, with the amount that really moved. */
     CONFIRM_SUCCEEDED,

@@ -39,7 +39,7 @@ public enum TransitionCause implements LowerCaseEnum {
     MANUAL_PAYOUT,
     /** Two operators said that other money, such as a dashboard refund, has already paid the customer. */
     ALREADY_PAID,
-    /** Two operators said that a possible duplicate, such as a dashboard refund, was for something else, so the refund is sent. */
+    /** Two operators said that external money, such as a dashboard refund, was for something else, so the refund is sent. */
     BOTH_OWED,
     /** The refund had succeeded, but the money came back to the merchant. */
     RETURNED

@@ -30,7 +30,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 /**
  * The dialog that refunds a payment, on that payment's page: an amount, and then a confirmation. The refund's idempotency key is generated
  * with the first step and is part of the second's address, so a double click, a reload and the back button all repeat the same request. The
- * request carries the balance that the confirmation has shown, so of two tabs that confirm a refund at once, only the first makes it. It also marks the payment's external money as seen, so the page must list that money.
+ * request carries the balance that the confirmation has shown, so of two tabs that confirm a refund at once, only the first makes it.
+ * That balance also marks the payment's external money as seen, so the page must list that money.
  */
 @Controller
 class RefundDialogController {

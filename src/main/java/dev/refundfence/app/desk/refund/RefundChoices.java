@@ -46,7 +46,7 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         return new RefundChoices(answersFirst(view.standing().offered(), answers), answers, impossible);
     }
 
-    /** The decisions that answer the question in this reason's message {@code advice.*}.  */
+    /** The decisions that answer the question in this reason's message {@code advice.*}. */
     public static List<Resolution> answersTo(ReviewReason reason) {
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory Refund Fence for tests. It treats repeated requests, reused keys and refundable amounts as the real service does, and passes
- * the same test suite as the real clients. It has no approvals, daily limits or duplicate rule, accepts any provider and seller, and does not verify the refunds that
- * a registration lists as made by other systems ("earlier refunds"). It takes provider fields of any name, and like an account without
- * {@code send-metadata} it does not compare metadata.
+ * the same test suite as the real clients. It has no approvals, daily limits or duplicate rule, accepts any provider and seller, and
+ * does not verify the refunds that a registration lists as made by other systems ("earlier refunds"). It takes provider fields of any name,
+ * and like an account without {@code send-metadata} it does not compare metadata.
  *
  * <p>An accepted refund succeeds at once, unless the test has chosen another outcome for its key or has paused sending to the fake
  * provider. A method that does not fit the refund's state throws {@link IllegalStateException}. Thread-safe.

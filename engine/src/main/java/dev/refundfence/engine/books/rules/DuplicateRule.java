@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  */
 public record DuplicateRule(PaymentBooks books, int thresholdPercent) {
 
-    /** The rule itself.  */
+    /** The rule itself. */
     public static boolean isPossibleDuplicate(long unseenMinor, long refundMinor, int thresholdPercent) {
         return unseenMinor > 0 && unseenMinor >= Math.ceilDiv(refundMinor * thresholdPercent, 100);
     }

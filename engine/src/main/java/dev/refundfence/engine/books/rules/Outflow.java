@@ -52,7 +52,7 @@ public record Outflow(
     /**
      * Whether the caller has declared it as an earlier refund by another system. For example, a caller registers a ticket
      * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
-     * balance, but does not stop the new one as a possible duplicate.
+     * balance, but the shop's new request has seen it, and so is no possible duplicate.
      */
     public boolean isHistory() {
         return source == ReportSource.HISTORY;

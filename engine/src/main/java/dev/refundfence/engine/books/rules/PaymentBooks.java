@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One payment's refunds and outflows (the money that has gone back to the customer), and what follows from them: its balance, the questions
- * that operators must decide (cases), and possible duplicates (docs/explanation/outflows.md). The <em>caller</em> is the service that
+ * that operators must decide (cases), and possible duplicates ({@link DuplicateRule}). The <em>caller</em> is the service that
  * requests refunds, such as a shop. Pure and immutable. Amounts are minor units of the payment's currency.
  *
  * <p>To load fewer rows, a payment {@linkplain #isPlain() with only ordinary refunds} may have some of them only as a sum. For example, of

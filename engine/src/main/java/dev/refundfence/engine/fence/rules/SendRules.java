@@ -58,9 +58,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SendRules {
 
-    // Measured HTTP requests, with the read: a payment's second refund takes five at Stripe, and any refund takes three
-    // at
-    // a provider that only lists refunds, such as our ledger.
+    // Measured HTTP requests, with the read: a payment's second refund takes five at Stripe, and any refund takes
+    // three at a provider that only lists refunds, such as our ledger.
     private static final int REQUESTS_AFTER_EARLIER_REFUNDS = 5;
     private static final int REQUESTS_WITH_LIST = 3;
 

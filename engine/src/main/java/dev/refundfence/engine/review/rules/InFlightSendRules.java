@@ -20,8 +20,8 @@ record InFlightSendRules(SendHistory history, ProviderContract contract) {
     @Nullable
     Refused refusalToEndUnpaid() {
 
-        // The provider has answered every send, and has failed or returned the refund. The shop could retry at once
-        // too.
+        // The provider has answered every send, and has failed or returned the refund.
+        // Nothing can still arrive, so there is no reason to wait.
         if (history.state().isClosed() && facts().lastUnansweredSendAt().isEmpty()) {
             return null;
         }
