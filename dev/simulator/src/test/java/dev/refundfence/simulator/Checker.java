@@ -62,6 +62,9 @@ final class Checker {
             // Resending a paid refund moves nothing more, or pays its key twice.
             return;
         }
+        if (truth.gone(old -> old.request == request && old.keyedAt > 0 && old.revivals == 0) > 0) {
+            violations.inAnyTier("a send starts for a key that the shop has declared as paid", request.key);
+        }
         require(request, !request.isWithdrawn, "a send starts after its cancel");
         require(request, !isKnownAsDisputed(payment), "a send starts while the payment is disputed");
         requireNoKnownDuplicate(request, "a send");
