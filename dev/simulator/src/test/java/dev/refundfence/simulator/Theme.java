@@ -19,6 +19,7 @@ enum Theme {
     PARTIAL_DISPUTE(3, "webhooks? dispute:10@6 ask wait? end_dispute:lost", "wait"),
     CANCEL_OVERTAKES(2, "ask? cancel_first ask?", "ask cancel"),
     CANCEL_IN_FLIGHT(2, "stall? next_send ask wait? cancel", "cancel operator_cancels wake"),
+    CANCEL_UNANSWERED(3, "webhooks:late next_send:reply_lost next_send:request_late? ask cancel", "ask cancel"),
     VOUCHER(2, "mark:set? pause? dispute? ask operator_cancels", "ask resume end_dispute"),
     ALREADY_PAID(3, "dashboard ask decide:already_paid return?", "ask decide"),
     TWO_REQUESTERS(3, "pause? next_send? desk_refund ask desk_refund? resume", "cancel operator_cancels decide"),
