@@ -110,9 +110,13 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.CONFIRM_NOTHING_MOVED);
     }
 
-    /** Closes the refund because a bank transfer has paid the customer. */
-    public void closeAfterManualPayout() {
+    /**
+     * Closes the refund because a bank transfer has paid the customer. {@code unseenMinor}: the external money that the transfer has not
+     * seen, such as a dashboard refund that came before its approval. It stays unseen, so that it can open a case.
+     */
+    public void closeAfterManualPayout(long unseenMinor) {
         refund.markAsPaidAnotherWay(TransitionCause.MANUAL_PAYOUT);
+        refund.row.setSeenMinor(Math.max(0, refund.row.getSeenMinor() - unseenMinor));
         move(TransitionCause.MANUAL_PAYOUT);
     }
 

@@ -170,7 +170,7 @@ record ResolutionEffects(
             }
             case PAID_ANOTHER_WAY -> {
                 saveOutflowInDecidedState(lockOrAddTransfer(), OutflowState.CONFIRMED);
-                decided.closeAfterManualPayout();
+                decided.closeAfterManualPayout(rules.facts().unseenByManualPayoutMinor());
             }
             case ALREADY_PAID -> {
                 // Keep asking the provider about the external money, in case it comes back.

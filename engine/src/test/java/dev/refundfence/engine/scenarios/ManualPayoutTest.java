@@ -164,6 +164,33 @@ class ManualPayoutTest extends ReadablePayment {
     }
 
     @Test
+    void dashboard_refund_before_the_approval_opens_a_case() {
+        long job = failed();
+        proposeTransfer(job);
+        refundInDashboard();
+
+        confirm(OutflowKind.TRANSFER);
+        books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
+        assertThat(books.cases()).containsExactly("paid_twice");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void bounced_transfer_opens_a_case(boolean hasOtherMoney) {
+        long job = failed();
+        if (hasOtherMoney) {
+            refundInDashboard();
+            books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
+        }
+        books.resolve(job, Resolution.PAID_ANOTHER_WAY, Details.NONE);
+
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
+
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
+    }
+
+    @Test
     void dashboard_refund_afterward_opens_a_case() {
         books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
 

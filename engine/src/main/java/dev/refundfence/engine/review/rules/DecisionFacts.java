@@ -118,6 +118,11 @@ public record DecisionFacts(
         return books.withManualPayoutOf(refund(), reviewed().bothOwedMinor());
     }
 
+    public long unseenByManualPayoutMinor() {
+        PaymentBooks payout = booksOfManualPayout();
+        return Math.max(0, payout.duplicateRule().unseenMinor(payout.refund(reviewed().id())));
+    }
+
     /** The books on which {@code both_owed} is decided: those of the send that it releases, or else those of a manual payout. */
     private PaymentBooks booksOfNextPayout() {
         return isInReviewAsPossibleDuplicate() ? books : booksOfManualPayout();
