@@ -120,7 +120,8 @@ public record DecisionFacts(
 
     public long unseenByManualPayoutMinor() {
         PaymentBooks payout = booksOfManualPayout();
-        return Math.max(0, payout.duplicateRule().unseenMinor(payout.refund(reviewed().id())));
+        return Math.max(
+                0, payout.duplicateRule().unseenMinor(payout.refund(reviewed().id())));
     }
 
     /** The books on which {@code both_owed} is decided: those of the send that it releases, or else those of a manual payout. */
