@@ -3,6 +3,7 @@ package dev.refundfence.engine.batch;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
@@ -12,6 +13,7 @@ import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.List;
@@ -153,23 +155,26 @@ public final class BatchRunner {
             return false;
         }
         if (batch.getState() == BatchState.CANCELLED) {
-            return cancelUnsentRefunds(batch);
+            return cancelOpenRefunds(batch);
         }
         return BatchRows.maySend(batch) && new BatchAcceptance(transactions, intake, providers, batch).step();
     }
 
     /**
-     * Cancels the batch's unsent refunds, each under its payment's lock, so no worker can start to send it meanwhile. They are few, unless
-     * many are held or in review. Returns whether anything has changed.
+     * Cancels the batch's refunds that cannot have been paid, each under its payment's lock, so no worker can start to send it
+     * meanwhile. They are few, unless many are held or in review. Returns whether anything has changed.
      */
-    private boolean cancelUnsentRefunds(BatchesRecord batch) {
-        List<Long> unsent = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
+    private boolean cancelOpenRefunds(BatchesRecord batch) {
+        List<Long> candidates = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
                 .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
                 .where(BatchReports.isOpenRefundOf(batch.getId()))
-                .and(REFUND_JOBS.FIRST_SENT_AT.isNull())
+                .and(DSL.or(
+                        REFUND_JOBS.FIRST_SENT_AT.isNull(),
+                        REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND),
+                        REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW)))
                 .fetch(REFUND_JOBS.ID));
         int cancelled = 0;
-        for (long id : unsent) {
+        for (long id : candidates) {
             if (transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id)))
                     && ++cancelled == CANCELS_PER_STEP) {
                 return true;

@@ -115,11 +115,11 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * Whether operators' decisions treat the refund as cancelled: it is an unsent refund in review
-     * whose batch is cancelled. The batch's runner closes such a refund only a moment later, and a decision may come first.
+     * Whether operators' decisions treat the refund as cancelled: it is in review, its batch is cancelled, and no send can have
+     * paid it. The batch's runner closes such a refund only a moment later, and a decision may come first.
      */
     public boolean isCancelledForOperators() {
-        return facts().isBatchCancelled() && row.getFirstSentAt() == null && row.getReviewReason() != null;
+        return isCancelRequested() && row.getReviewReason() != null;
     }
 
     /** The observation with this id, which must be about this refund. */
@@ -161,7 +161,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
      * payment's other refunds need.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !maySendHavePaid(), null);
+        return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !hasUndeclinedSend(), null);
     }
 
     boolean wasInReview() {
@@ -221,7 +221,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /** Whether the provider may have carried out one of our sends. */
-    private boolean maySendHavePaid() {
+    private boolean hasUndeclinedSend() {
         return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSendThatMayHaveArrived);
     }
 

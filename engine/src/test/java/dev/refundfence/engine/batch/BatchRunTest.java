@@ -269,6 +269,18 @@ class BatchRunTest {
     }
 
     @Test
+    void cancel_closes_a_declined_line_without_a_top_up() {
+        long id = shop.approved(tickets(1));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.runAndSend();
+
+        shop.batches.cancel(id, ANN, "wrong file");
+        shop.runWithoutSends();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1));
+    }
+
+    @Test
     void after_a_cancel_a_lost_request_is_not_resent_and_fails_only_when_it_can_no_longer_arrive() {
         long id = shop.approved(tickets(3));
         shop.runWithoutSends();

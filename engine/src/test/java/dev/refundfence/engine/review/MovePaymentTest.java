@@ -103,16 +103,6 @@ class MovePaymentTest {
         assertThat(desk.reasons()).isEmpty();
     }
 
-    @Test
-    void the_other_caller_counts_as_refused_since_the_registration() {
-        var registeredAt = store.transactions
-                .read(sql -> PaymentTables.find(sql, StoreFixture.SHOP.value(), payment))
-                .getCreatedAt();
-
-        desk.apply(move());
-
-        PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
-    }
 
     @Test
     void it_stays_after_a_send_even_a_refused_one_and_after_a_transfer() {
