@@ -13,7 +13,6 @@ import dev.refundfence.engine.batch.BatchFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.AuditLog;
@@ -22,7 +21,6 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;
@@ -102,7 +100,6 @@ class MovePaymentTest {
 
         assertThat(desk.reasons()).isEmpty();
     }
-
 
     @Test
     void it_stays_after_a_send_even_a_refused_one_and_after_a_transfer() {
