@@ -2,12 +2,14 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
+import dev.refundfence.engine.books.Outflows;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
@@ -226,8 +228,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      */
     private boolean storeRefundOrRefusal(DSLContext sql, CheckedLine line, @Nullable RegisterAnswer registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
-        long confirmedMinor = Objects.requireNonNullElse(line.checked().getSeenMinor(), 0L);
-        switch (intake.acceptBatchLine(sql, toRefundRequest(line), requester, confirmedMinor)) {
+
+        switch (intake.acceptBatchLine(sql, toRefundRequest(line), requester, confirmedMinor(sql, line.checked()))) {
             case AcceptAnswer.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
             case AcceptAnswer.AlreadyAccepted own
@@ -246,6 +248,29 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 line.storeRefused(sql, refused.code().word(), refused.message());
         }
         return true;
+    }
+
+    /**
+     * The external money that the line has seen. The preview is out of date once any money has come back, because a new payout could take
+     * that money's place in the amount. The line has then seen nothing. The payment must be locked.
+     */
+    private long confirmedMinor(DSLContext sql, BatchVerdictsRecord checked) {
+
+        long shownMinor = Objects.requireNonNullElse(checked.getSeenMinor(), 0L);
+        return shownMinor > 0 && hasMoneyComeBackSinceUpload(sql, checked.getPaymentId()) ? 0 : shownMinor;
+    }
+
+    private boolean hasMoneyComeBackSinceUpload(DSLContext sql, String paymentId) {
+        return sql.fetchExists(
+                        REFUND_JOBS.forceIndex("ix_refund_jobs_payment"),
+                        REFUND_JOBS.CALLER.eq(batch.getCaller()),
+                        REFUND_JOBS.PAYMENT_ID.eq(paymentId),
+                        REFUND_JOBS.ENDED_UNPAID.isTrue(),
+                        REFUND_JOBS.CLOSED_AT.ge(batch.getCreatedAt()))
+                || sql.fetchExists(
+                        OUTFLOWS.forceIndex("ix_outflows_payment"),
+                        Outflows.ofPayment(batch.getCaller(), paymentId),
+                        OUTFLOWS.REVERSED_AT.ge(batch.getCreatedAt()));
     }
 
     /** Locks the batch's row; null if the batch was paused, resumed or cancelled since this step began. */

@@ -34,6 +34,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -231,6 +232,22 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1));
+    }
+
+    @Test
+    void confirmation_lapses_when_the_confirmed_refund_is_cancelled() {
+        String payment = shop.store.payment();
+        long confirmed = shop.store.accepted(payment);
+        long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        shop.store.cancels.cancel(shop.store.rows.key(confirmed));
+        refundInDashboard("debit-" + payment, 1_500);
+
+        shop.confirm(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(id)).extracting(LineResult::state).containsExactly(RefundState.MANUAL_REVIEW);
     }
 
     @Test

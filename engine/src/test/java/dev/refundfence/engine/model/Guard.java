@@ -177,7 +177,7 @@ enum Guard {
     OPERATOR_WAITS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.OPERATOR),
-            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that.",
+            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that. A closed refund whose sends were all answered need not wait.",
             "An operator finds nothing at the provider, the request then arrives, and our records say failed."),
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,

@@ -70,6 +70,9 @@ record ResolutionRules(Setting setting, World world) {
         if (world.isRefusedForNow(setting) || !setting.keeps(Guard.OPERATOR_WAITS)) {
             return null;
         }
+        if (ends && world.job.state.isClosed() && Arrays.stream(world.rows).noneMatch(AttemptRow::isUnanswered)) {
+            return null;
+        }
         if (world.everSent() && !world.job.maxInFlightOver) {
             return Obstacle.TOO_EARLY;
         }
