@@ -335,6 +335,11 @@ final class Submit implements Callable<Integer> {
     }
 
     private int reportUnpaidLines(JsonNode batch, Path result) throws IOException {
+        if (batch.path("lines").asLong() == 0) {
+            print("no line is left to check again; a line that was cancelled on its own is not offered again");
+            return ExitStatus.SUCCESS;
+        }
+
         long unpaid = countUnpaidLines(result);
         long leftOut = batch.at("/preview/verdicts/left_out").asLong();
         if (unpaid == 0 && leftOut > 0) {

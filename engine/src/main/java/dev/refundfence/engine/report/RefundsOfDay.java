@@ -1,5 +1,7 @@
 package dev.refundfence.engine.report;
 
+import dev.refundfence.engine.types.TransitionCause;
+
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
@@ -24,14 +26,14 @@ public record RefundsOfDay(Transactions transactions) {
     public static final int MAX_COUNTED = 10_000;
 
     public enum Outcome implements LowerCaseEnum {
-        /** By the provider, or in another way. */
+        /** By the provider, or by a manual payout. */
         PAID,
         ON_ITS_WAY,
         /** Held or in manual review. */
         STOPPED,
         /** Also a refund whose money came back. */
         FAILED,
-        /** Cancelled, or made by another system and only declared to us. */
+        /** Cancelled, covered by external money, or made by another system and only declared to us. */
         OTHER
     }
 
@@ -59,9 +61,10 @@ public record RefundsOfDay(Transactions transactions) {
                 .as("hour_of_day");
         Field<RefundState> state = REFUND_JOBS.STATE;
 
-        Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
+        Condition isManualPayout = state.eq(RefundState.PAID_ANOTHER_WAY).and(REFUND_JOBS.FAILURE_CODE.eq(TransitionCause.MANUAL_PAYOUT.word()));
+Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
         Field<String> outcome = DSL.when(RefundSearch.IS_MADE_ELSEWHERE, Outcome.OTHER.name())
-                .when(state.in(RefundState.SUCCEEDED, RefundState.PAID_ANOTHER_WAY), Outcome.PAID.name())
+                .when(state.eq(RefundState.SUCCEEDED).or(isManualPayout), Outcome.PAID.name())
                 .when(state.in(RefundState.FAILED, RefundState.RETURNED), Outcome.FAILED.name())
                 .when(state.eq(RefundState.MANUAL_REVIEW).or(isHeld), Outcome.STOPPED.name())
                 .when(state.in(RefundState.READY, RefundState.RUNNING), Outcome.ON_ITS_WAY.name())
