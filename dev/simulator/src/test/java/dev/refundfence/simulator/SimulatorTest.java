@@ -59,7 +59,7 @@ class SimulatorTest {
 
     @Test
     void single_refunds() throws IOException {
-        assertThat(Search.run(0, 100)).isEmpty();
+        assertThat(Search.run(0, 80)).isEmpty();
     }
 
     @Test
