@@ -13,7 +13,6 @@ import dev.refundfence.engine.batch.BatchFixture;
 import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.report.AuditLog;
@@ -22,7 +21,6 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Applied;
 import dev.refundfence.engine.review.rules.ResolutionAnswer.Obstacle;
 import dev.refundfence.engine.review.rules.Subject;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.refund.AcceptAnswer;
@@ -101,17 +99,6 @@ class MovePaymentTest {
         desk.apply(move());
 
         assertThat(desk.reasons()).isEmpty();
-    }
-
-    @Test
-    void the_other_caller_counts_as_refused_since_the_registration() {
-        var registeredAt = store.transactions
-                .read(sql -> PaymentTables.find(sql, StoreFixture.SHOP.value(), payment))
-                .getCreatedAt();
-
-        desk.apply(move());
-
-        PaymentsRecord moved = store.transactions.read(sql -> PaymentTables.find(sql, OUTLET.value(), payment));
     }
 
     @Test
