@@ -160,6 +160,7 @@ final class Checker {
         Instant today = truth.now.truncatedTo(ChronoUnit.DAYS);
         long used = truth
                 .requests(other -> other.asker == Asker.SHOP
+                        && !other.isLost
                         && !other.isHistory
                         && !other.inKronur
                         && (other.heard == Heard.ACCEPTED || other.heard == Heard.SUCCEEDED)
