@@ -319,13 +319,16 @@ final class Checker {
                         largestOfOurs.request,
                         payouts.size() == 1
                                 || payouts.stream().allMatch(payout -> payout.wasInAcceptedCase)
-                                || hasCaseOfOverpayment(Truth.paymentOf(item), inbox) || isInInbox(item, inbox) || isWithinBound(truth.paidFor(item) - owed(item), largestOfOurs.cents),
+                                || hasCaseOfOverpayment(Truth.paymentOf(item), inbox)
+                                || isInInbox(item, inbox)
+                                || isWithinBound(truth.paidFor(item) - owed(item), largestOfOurs.cents),
                         "an item is refunded twice, and nobody is told"));
     }
 
     /** A payment has one such case, and the inbox may list it under any of its refunds. */
     private static boolean hasCaseOfOverpayment(int payment, Supplier<List<Case>> inbox) {
-        return inbox.get().stream().anyMatch(entry -> entry.payment() == payment && entry.topic() == Desk.Topic.TOO_MUCH_PAID);
+        return inbox.get().stream()
+                .anyMatch(entry -> entry.payment() == payment && entry.topic() == Desk.Topic.TOO_MUCH_PAID);
     }
 
     /** Null if the request's last event is true, and leaves nobody unpaid without its requester's knowledge. */
