@@ -76,7 +76,7 @@ class StandstillIT {
         }
     }
 
-    // The sends of earlier tests must be old too.
+    // The sends of earlier tests must be old too, and so must those that the gate stopped.
     private static void threeMinutesPass(DeskScene scene) {
         scene.sql()
                 .sql("UPDATE refund_jobs SET next_run_at = next_run_at - INTERVAL 3 MINUTE WHERE caller = ?")
@@ -85,6 +85,9 @@ class StandstillIT {
         scene.sql()
                 .sql("UPDATE provider_observations SET received_at = received_at - INTERVAL 3 MINUTE"
                         + " WHERE provider = 'ledger' AND kind = 'send'")
+                .update();
+        scene.sql()
+                .sql("UPDATE refund_attempts SET ended_at = ended_at - INTERVAL 3 MINUTE WHERE stop_reason IS NOT NULL")
                 .update();
     }
 }
