@@ -300,7 +300,7 @@ final class Checker {
         requireOpenRefundsInInbox(inbox);
         for (Request request : truth.requests(any -> any.acceptedAt > 0)) {
             String problem = problem(request);
-            if (problem != null) {
+            if (problem != null && !isPaidByAmbiguousHistory(request)) {
                 require(request, isInInbox(request.item, inbox), problem + ", and nobody is told");
             }
         }
@@ -308,6 +308,14 @@ final class Checker {
                 .map(request -> request.item)
                 .distinct()
                 .forEach(item -> requireNotOverpaid(item, inbox));
+    }
+
+    /** The shop has declared that its old system paid this key, but so vaguely that the product has recorded that refund twice. */
+    private boolean isPaidByAmbiguousHistory(Request request) {
+        boolean isDeclaredPaid = !truth.live(payout -> payout.request == request && payout.keyedAt > 0)
+                .isEmpty();
+        return violations.exemptIf(
+                isDeclaredPaid && truth.hasUnverifiableRegistration, Exemption.UNVERIFIABLE_REGISTRATION);
     }
 
     private void requireNotOverpaid(int item, Supplier<List<Case>> inbox) {

@@ -1,13 +1,12 @@
 package dev.refundfence.engine.report;
 
-import dev.refundfence.engine.types.TransitionCause;
-
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.WaitingRefunds;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -61,8 +60,9 @@ public record RefundsOfDay(Transactions transactions) {
                 .as("hour_of_day");
         Field<RefundState> state = REFUND_JOBS.STATE;
 
-        Condition isManualPayout = state.eq(RefundState.PAID_ANOTHER_WAY).and(REFUND_JOBS.FAILURE_CODE.eq(TransitionCause.MANUAL_PAYOUT.word()));
-Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
+        Condition isManualPayout = state.eq(RefundState.PAID_ANOTHER_WAY)
+                .and(REFUND_JOBS.FAILURE_CODE.eq(TransitionCause.MANUAL_PAYOUT.word()));
+        Condition isHeld = state.eq(RefundState.READY).and(REFUND_JOBS.NEXT_RUN_AT.isNull());
         Field<String> outcome = DSL.when(RefundSearch.IS_MADE_ELSEWHERE, Outcome.OTHER.name())
                 .when(state.eq(RefundState.SUCCEEDED).or(isManualPayout), Outcome.PAID.name())
                 .when(state.in(RefundState.FAILED, RefundState.RETURNED), Outcome.FAILED.name())
