@@ -213,13 +213,6 @@ groups:
           summary: "{{ $labels.instance }} keeps coming too late for its own claims"
           runbook: docs/how-to/runbook.md#refundworkerstale
 
-      - alert: RefundKeysExpired
-        expr: sum(increase(refund_key_expired_total[1h])) > 0
-        labels: {severity: ticket}
-        annotations:
-          summary: "Refunds were not sent again because the provider may have forgotten their keys"
-          runbook: docs/how-to/runbook.md#refundkeysexpired
-
       - alert: RefundEventsDead
         expr: max(refund_events_dead) > 0
         labels: {severity: ticket}
@@ -242,8 +235,8 @@ groups:
           runbook: docs/how-to/runbook.md#refundrequestsunsigned
 
       - alert: RefundRequestAltered
-        expr: max(refund_review_open{reason="request_altered"}) > 0
+        expr: sum(increase(refund_calls_refused_total{why="request_invalid"}[1h])) > 0
         labels: {severity: page}
         annotations:
-          summary: "A stored request differs from its refund"
+          summary: "A stored request differs from its refund, or a request cannot be built"
           runbook: docs/how-to/runbook.md#refundrequestaltered

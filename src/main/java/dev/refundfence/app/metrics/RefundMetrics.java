@@ -2,7 +2,6 @@ package dev.refundfence.app.metrics;
 
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.types.BeginAnswer;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
@@ -42,7 +41,7 @@ class RefundMetrics implements Consumer<MetricEvent> {
         startAtZero("refund.requests", "answer", RefusalCode.SIGNATURE_INVALID.word());
         startAtZero("refund.takeovers");
         startAtZero("refund.returned");
-        startAtZero("refund.key.expired");
+        startAtZero("refund.calls.refused", "why", StopReason.REQUEST_INVALID.word());
         startAtZero("refund.admissions.expired");
         startAtZero("refund.stale.attempts.blocked", "cause", "write");
         startAtZero("refund.stale.attempts.blocked", "cause", "begin");
@@ -88,18 +87,13 @@ class RefundMetrics implements Consumer<MetricEvent> {
     private void countCallIfRefused(BeginAnswer answer) {
         switch (answer) {
             case BeginAnswer.Begun begun -> {}
-            case BeginAnswer.ReadFirst read -> {}
             case BeginAnswer.AlreadyBegun copy -> increment("refund.calls.refused", "why", "already_begun");
             case BeginAnswer.Superseded stale -> {
                 increment("refund.calls.refused", "why", "superseded");
                 increment("refund.stale.attempts.blocked", "cause", "begin");
             }
-            case BeginAnswer.Refused refused -> {
+            case BeginAnswer.Refused refused ->
                 increment("refund.calls.refused", "why", refused.reason().word());
-                if (refused.reason() == StopReason.KEY_TOO_OLD) {
-                    increment("refund.key.expired");
-                }
-            }
         }
     }
 
@@ -112,10 +106,6 @@ class RefundMetrics implements Consumer<MetricEvent> {
                     .serviceLevelObjectives(TIME_TO_CLOSE_BUCKETS)
                     .register(registry)
                     .record(moved.sinceAccepted());
-        } else if (ReviewReason.NO_RESEND_GUARANTEE.word().equals(moved.reviewReason())) {
-            // The provider may have forgotten our idempotency key, so the refund went to review and was not resent. No
-            // call was attempted, so countCallIfRefused has not counted this expiry.
-            increment("refund.key.expired");
         }
     }
 

@@ -53,13 +53,13 @@ class PaymentReadIT {
     void more_than_was_captured_goes_to_review() {
         STRIPE.capture("pi_boasted", 9_000, "eur");
 
-        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review captured_less, moved []");
+        assertThat(refunded("boasted", "manual_review")).isEqualTo("manual_review check_payment, moved []");
         assertThat(caller.get("/v1/refunds/boasted").text("pending_reason")).contains("90.00 EUR", "100.00 EUR");
     }
 
     @Test
     void a_payment_that_stripe_does_not_know_goes_to_review() {
-        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review refused_for_now, moved []");
+        assertThat(refunded("invented", "manual_review")).isEqualTo("manual_review fix_and_resend, moved []");
     }
 
     @ParameterizedTest
@@ -88,7 +88,7 @@ class PaymentReadIT {
         STRIPE.capture("pi_earlier", 10_000, "eur");
         STRIPE.refundInDashboard("pi_earlier", 3_000);
 
-        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review refunded_outside, moved [3000]");
+        assertThat(refunded("earlier", "manual_review")).isEqualTo("manual_review possible_duplicate, moved [3000]");
         assertThat(caller.get("/v1/payments/earlier").text("outside_minor")).isEqualTo("3000");
     }
 

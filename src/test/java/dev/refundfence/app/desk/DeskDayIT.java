@@ -159,7 +159,7 @@ class DeskDayIT {
                 .isBetween(1200.0, 1700.0);
         ann.show(1280, ColorScheme.LIGHT);
         assertThat(ann.page.locator("tbody tr:has(td.num)").first().innerText()).contains("€249.00");
-        ann.follow("Decide together for “Provider declines for now").assertAccessible();
+        ann.follow("Decide together for “Needs a fix and a resend").assertAccessible();
         assertThat(decide(ann, "Send it again", "Decide the selected")).contains("40 of 40 saved");
         ann.assertAccessible();
         assertThat(bob.open("/desk")
@@ -178,7 +178,7 @@ class DeskDayIT {
                 .type("Reason to pause Ledger", "Maintenance until 14:00")
                 .press("Pause Ledger");
         ann.open("/desk").assertAccessible().picture("inbox");
-        ann.open("/desk/many?cause=refused_for_now").picture("many");
+        ann.open("/desk/many?cause=fix_and_resend").picture("many");
         ann.open(scene.page("refund", "return-20431")).assertAccessible();
         ann.open(scene.page("refund", "return-20418")).choose("It was paid").picture("decide");
         ann.open("/desk/providers").type("Reason to resume Ledger", "over").press("Resume Ledger");

@@ -151,8 +151,7 @@ class PaymentsWithAPastIT {
 
     @ParameterizedTest
     @CsvSource({"true, 10500", "false, 10500", "true, 1500"})
-    void a_ticket_with_a_small_refund_200_days_ago_is_refunded_without_a_person(boolean isDeclared, long minor)
-            throws InterruptedException {
+    void small_or_declared_earlier_refund_causes_no_review(boolean isDeclared, long minor) throws InterruptedException {
         Order ticket = Order.captured("stripe", 12_000);
         ticket.refundedDaysAgo(200, 1_500);
         Response registered = isDeclared ? ticket.register(12_000, "{\"amount_minor\":1500}") : ticket.register(12_000);
@@ -181,7 +180,7 @@ class PaymentsWithAPastIT {
         if (provider.equals("adyen")) {
             order.deliverLastWebhook();
         }
-        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review refunded_outside, paid [3000]");
+        assertThat(order.refund("late", 3_000)).isEqualTo("manual_review possible_duplicate, paid [3000]");
 
         assertThat(order.register(10_000, earlier(3_000, refundId, order.key("late")))
                         .status())

@@ -12,7 +12,6 @@ import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
@@ -86,19 +85,16 @@ class RefundMetricsTest {
     }
 
     @Test
-    void send_whose_key_is_too_old_is_counted_whether_the_call_or_the_decision_notices() {
+    void stopped_send_is_counted_by_its_reason() {
         Fence first = scene.sending();
         scene.forced.write(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 
         Fence again = scene.claimed(first.jobId());
-        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.KEY_TOO_OLD));
+        assertThat(scene.begin(again, NextAction.SEND)).satisfies(AnswerWord.stoppedBy(StopReason.LOOK_UP_FIRST));
 
-        assertThat(scene.count("refund.key.expired")).isEqualTo(1);
-        assertThat(scene.count("refund.calls.refused", "why", "key_too_old")).isEqualTo(1);
-        scene.forced.review(again, ReviewReason.NO_RESEND_GUARANTEE);
-        assertThat(scene.count("refund.key.expired")).isEqualTo(2);
+        assertThat(scene.count("refund.calls.refused", "why", "look_up_first")).isEqualTo(1);
     }
 
     @Test

@@ -28,7 +28,6 @@ import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.http.task.TaskWatch;
-import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderEvent;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
@@ -160,7 +159,7 @@ public final class RefundScene {
     }
 
     BeginAnswer begin(Fence fence, NextAction kind) {
-        return calls.begin(fence, kind, PaymentRead.NOT_READ, 0, send -> "request");
+        return StoreFixture.begin(calls, fence, kind);
     }
 
     /** The lease expires and another worker takes the refund over. */

@@ -1,6 +1,5 @@
 package dev.refundfence.workflow;
 
-import dev.refundfence.client.Refund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
@@ -82,7 +81,9 @@ final class ClientResults {
 
     static boolean providerCallMayFollow(CancelAnswer answer) {
         RefundStatus refund = statusOrNull(answer);
-        return refund == null ? !(answer instanceof CancelAnswer.NotFound) : refund.dueIn() != null;
+        boolean hasNoRefund =
+                answer instanceof CancelAnswer.NotFound || answer instanceof CancelAnswer.CancelledBeforeRequest;
+        return refund == null ? !hasNoRefund : refund.dueIn() != null;
     }
 
     private static @Nullable RefundStatus statusOrNull(CancelAnswer answer) {
@@ -110,6 +111,9 @@ final class ClientResults {
     }
 
     static CancelResult toClient(CancelAnswer answer) {
+        if (answer instanceof CancelAnswer.CancelledBeforeRequest) {
+            return new CancelResult(CancelResult.CANCELLED, RefundState.CANCELLED.word(), 0);
+        }
         RefundStatus refund = statusOrNull(answer);
         return new CancelResult(
                 Objects.requireNonNull(CANCEL_ANSWER_NAMES.get(answer.getClass())),
@@ -142,8 +146,8 @@ final class ClientResults {
     }
 
     private static String whyUnpaid(RefundStatus refund) {
-        if (Refund.State.PAID_ANOTHER_WAY.name().equalsIgnoreCase(refund.reason())) {
-            return "the customer got " + refund.amount() + " in another way, so do not ask again";
+        if (refund.state() == RefundState.PAID_ANOTHER_WAY) {
+            return "the customer was paid another way, so do not request these " + refund.amount() + " again";
         }
         return refund.amount()
                 + (refund.state() == RefundState.RETURNED

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.standardwebhooks.Webhook;
+import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Refund;
@@ -445,6 +446,17 @@ abstract class OutboxSuite {
         }
 
         assertThat(heard()).containsExactly("one SUCCEEDED", "one RETURNED", "one PAID_ANOTHER_WAY");
+    }
+
+    @Test
+    void a_refund_can_be_cancelled_while_it_waits_in_the_outbox() {
+        request("one", 30);
+
+        assertThat(service.cancel("one")).isEqualTo(Cancellation.CANCELLED);
+        relay.drain();
+
+        assertThat(heard()).containsExactly("one CANCELLED");
+        assertThat(service.paidRefunds()).isEmpty();
     }
 
     @Test

@@ -109,19 +109,17 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 : null;
     }
 
-    /**
-     * Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it.
-     */
+    /** Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it. */
     boolean isCancelRequested() {
         return pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid();
     }
 
     /**
-     * Whether operators' decisions treat the refund as cancelled: it is an unsent refund in review
-     * whose batch is cancelled. The batch's runner closes such a refund only a moment later, and a decision may come first.
+     * Whether operators' decisions treat the refund as cancelled: it is in review, its batch is cancelled, and no send can have
+     * paid it. The batch's runner closes such a refund only a moment later, and a decision may come first.
      */
     public boolean isCancelledForOperators() {
-        return facts().isBatchCancelled() && row.getFirstSentAt() == null && row.getReviewReason() != null;
+        return isCancelRequested() && row.getReviewReason() != null;
     }
 
     /** The observation with this id, which must be about this refund. */
@@ -159,11 +157,11 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /**
-     * The refund as an entry in {@link PaymentBooks}. Passes null for what its approver was shown and for the time of its unanswered sends:
-     * the rules need those only to find duplicates among a payment's refunds, a check that they skip if {@link PaymentBooks#isPlain}.
+     * The refund as an entry in {@link PaymentBooks}. Leaves out the time of its unanswered sends, which only the rules for the
+     * payment's other refunds need.
      */
     PaymentBooks.Refund asBooksEntry(RefundJobsRecord job) {
-        return PaymentTables.toRefund(job, null, job.getFirstSentAt() != null && !maySendHavePaid(), null);
+        return PaymentTables.toRefund(job, job.getFirstSentAt() != null && !hasUndeclinedSend(), null);
     }
 
     boolean wasInReview() {
@@ -223,7 +221,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
     }
 
     /** Whether the provider may have carried out one of our sends. */
-    private boolean maySendHavePaid() {
+    private boolean hasUndeclinedSend() {
         return claims.stream().map(Claim::call).anyMatch(RefundFacts.Call::isUndeclinedSendThatMayHaveArrived);
     }
 

@@ -10,6 +10,7 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
+import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 
 /**
@@ -74,8 +75,9 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         makeDue(NextAction.SEND, TransitionCause.SEND_AGAIN, "reviewed: send_without_reversal");
     }
 
-    /** Ends the review with a send, because the suspected duplicate paid for something else. */
-    public void sendAsAlsoOwed() {
+    /** Ends the review with a send, because the external money was for something else. {@code seenMinor} is that money's sum. */
+    public void sendAsAlsoOwed(long seenMinor) {
+        refund.row.setSeenMinor(seenMinor);
         makeDue(NextAction.SEND, TransitionCause.BOTH_OWED, "reviewed: both_owed");
     }
 
@@ -89,15 +91,16 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.CONFIRM_SUCCEEDED);
     }
 
-    /** Closes the refund as unpaid. A succeeded refund loses its booking. */
+    /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
-        // Tell a caller that asked to cancel "cancelled". After "failed" it might request the money again.
+        // The refund's batch is cancelled, so report "cancelled". After "failed" the caller might request it again.
         if (refund.history().isCancelledForOperators() && refund.state() == RefundState.MANUAL_REVIEW) {
+            row.setFailureCode(StopReason.BATCH_CANCELLED.word());
             cancel();
             return;
         }
-        if (refund.state() == RefundState.SUCCEEDED) {
+        if (row.getMovedMinor() != null) {
             Outflows.clearPayoutMarkOfRefund(refund.sql, row);
             row.setProviderRefundId(null);
             row.setMovedMinor(null);
@@ -107,15 +110,19 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.CONFIRM_NOTHING_MOVED);
     }
 
-    /** Closes the refund because a bank transfer has paid the customer. */
-    public void closeAsPaidAnotherWay() {
-        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
-        move(TransitionCause.PAID_ANOTHER_WAY);
+    /**
+     * Closes the refund because a bank transfer has paid the customer. {@code unseenMinor}: the external money that the transfer has not
+     * seen, such as a dashboard refund that came before its approval. It stays unseen, so that it can open a case.
+     */
+    public void closeAfterManualPayout(long unseenMinor) {
+        refund.markAsPaidAnotherWay(TransitionCause.MANUAL_PAYOUT);
+        refund.row.setSeenMinor(Math.max(0, refund.row.getSeenMinor() - unseenMinor));
+        move(TransitionCause.MANUAL_PAYOUT);
     }
 
     /** Closes the refund because other money, such as a dashboard refund, has paid the customer. */
     public void closeAsAlreadyPaid() {
-        refund.row.setFailureCode(TransitionCause.PAID_ANOTHER_WAY.word());
+        refund.markAsPaidAnotherWay(TransitionCause.ALREADY_PAID);
         move(TransitionCause.ALREADY_PAID);
     }
 

@@ -56,8 +56,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>With a new key it is stored as a succeeded refund, so that a request under this key is a repeat.
  *   <li>With the key of a refund that was asked for here, both systems have got that request. The outflow is recorded as paying our
  *       refund, which is then not sent. If it was sent already, operators are asked about the double payment.
- *   <li>Without a key, it stops no later refund if nobody has asked for a refund of the payment yet. Otherwise it may have paid such a
- *       request, and is checked as a possible double payment like any refund that we did not send.
+ *   <li>Without a key, the shop's later requests have seen it if nobody has asked for a refund of the payment yet. Otherwise it may have
+ *       paid such a request, and is external money like any refund that we did not send.
  * </ul>
  *
  * <p>An import never removes a recorded outflow. After a {@link RefusedException} the transaction must be rolled back.
@@ -264,7 +264,7 @@ final class EarlierRefundImporter {
         PaymentBooks books = payment.allBooks();
         return !match.shouldBeDeclared()
                 && !match.reference().equals(refund.providerRefundId())
-                && (books.balance().reserved() > 0 || books.hasUnpaidRequest());
+                && books.refunds().stream().anyMatch(requested -> requested.state() != RefundState.SUCCEEDED);
     }
 
     /** Returns whether our records have changed. {@code match} is the same refund in our records or the provider's list, or null. */
@@ -383,6 +383,7 @@ final class EarlierRefundImporter {
                 money(refund.amountMinor()),
                 ValidRefundRequest.Extras.NONE);
         Instant at = Objects.requireNonNullElse(outflow.outflow().createdNoLaterThan(), payment.lockedAt);
+        OperationKeys.tryToTake(payment.sql, request.key());
         RefundJobsRecord row = RefundIntake.newRow(request, payment, history.contract());
         row.setState(RefundState.SUCCEEDED);
         row.setLane(Lane.NO_CALL);

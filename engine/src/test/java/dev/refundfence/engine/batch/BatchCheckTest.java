@@ -27,7 +27,6 @@ import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.LineVerdict;
@@ -35,7 +34,7 @@ import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
-import java.time.Instant;
+import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A batch pays what its approver saw, and no debt that somebody else has paid since. */
+/** A batch pays what its approver saw, and nothing that somebody else has paid since. */
 @Tag("service")
 @Tag("slow")
 @Tag("mariadb")
@@ -224,10 +223,10 @@ class BatchCheckTest {
     }
 
     @Test
-    void an_old_refund_that_is_found_after_the_check_sets_no_line_aside() {
+    void small_refund_after_the_check_does_not_stop_the_line() {
         String payment = shop.store.payment();
         long id = shop.checked(CALLER, List.of(line("a", payment, 3_000L)));
-        refundInDashboard(payment, 500, Instant.parse("2020-01-01T00:00:00Z"));
+        refundInDashboard("debit-" + payment, 500);
 
         shop.start(id, CALLER);
         shop.runAndSend();
@@ -236,12 +235,27 @@ class BatchCheckTest {
     }
 
     @Test
+    void confirmation_lapses_when_the_confirmed_refund_is_cancelled() {
+        String payment = shop.store.payment();
+        long confirmed = shop.store.accepted(payment);
+        long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        shop.store.cancels.cancel(shop.store.rows.key(confirmed));
+        refundInDashboard("debit-" + payment, 1_500);
+
+        shop.confirm(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(id)).extracting(LineResult::state).containsExactly(RefundState.MANUAL_REVIEW);
+    }
+
+    @Test
     void a_line_of_a_cancelled_batch_that_support_has_paid_in_parts_is_not_paid_by_the_corrected_file() {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");
         shop.runAndSend();
-        refundInDashboard(payment, 2_000, null);
-        refundInDashboard(payment, 1_000, null);
+        refundInDashboard("debit-" + payment, 2_000, 1_000);
 
         long corrected = shop.approved(List.of(line("a", payment, 3_000L)));
         shop.runAndSend();
@@ -256,25 +270,12 @@ class BatchCheckTest {
                 shop.checked(CALLER, List.of(carrying("a", "order-1", "debit-1", 500L), line("b", "order-1", 30_000L)));
         shop.start(first, CALLER);
         shop.runAndSend();
-        refundInDashboard("1", 2_000, null);
-        refundInDashboard("1", 1_000, null);
+        refundInDashboard("debit-1", 2_000, 1_000);
 
         shop.start(shop.checked(CALLER, List.of(line("b", "order-1", 3_000L))), CALLER);
         shop.runAndSend();
 
         assertThat(shop.payouts("b")).isZero();
-    }
-
-    /** Of the payment that the provider knows as {@code debit-} and this suffix. */
-    private void refundInDashboard(String suffix, long minor, Instant madeBy) {
-        Reports.prove(
-                shop.store,
-                new ReportedRefund(
-                        "re-" + suffix + "-" + minor,
-                        List.of("debit-" + suffix),
-                        new Money(minor, "EUR"),
-                        ReportedRefund.Status.SUCCEEDED,
-                        madeBy));
     }
 
     private static List<BatchLine.Request> linesForAll(int count) {
@@ -358,7 +359,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(ledger.refunds).hasSize(1);
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @Test
@@ -389,54 +390,18 @@ class BatchCheckTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void a_refund_since_the_check_sets_the_line_aside_and_leaves_its_key_unused(boolean byOperator) {
-        String shown = shop.store.payment();
-        String unshown = shop.store.payment();
-        long openAtCheck = shop.store.accepted(shown);
-        long id = shop.checked(
-                byOperator ? ANN : CALLER, List.of(line("shown", shown, 2_000L), line("unshown", unshown, 2_000L)));
-        shop.finish(shop.store.claim(openAtCheck));
-        shop.finish(shop.store.claim(shop.store.accepted(unshown)));
-
-        shop.start(id, BOB);
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(REFUSED, 1));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(null, "payment_changed");
-        assertThat(shop.store.acceptances.exists(key("unshown"))).isFalse();
-        assertThat(shop.batch(id).unhandledLines()).isOne();
-    }
-
-    @Test
-    void a_line_is_set_aside_if_one_refund_has_replaced_another_of_the_same_amount() {
-        String payment = shop.store.payment();
-        var first = StoreFixture.request(payment, 3_000);
-        shop.store.acceptances.accept(first);
-        long id = shop.approved(List.of(line("line", payment, 2_000L)));
-        new Cancellations(shop.store.transactions).cancel(first.key());
-        shop.store.acceptances.accept(StoreFixture.request(payment, 3_000));
-
-        shop.runAndSend();
-
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_line_that_support_has_paid_in_parts_is_set_aside_and_stays_in_doubt_when_it_comes_again(
-            boolean isRegistered) {
+    void line_that_support_has_paid_in_parts_needs_review(boolean isRegistered) {
         if (isRegistered) {
             shop.store.paymentIntake.register(new Payment(
                     SHOP, "order-1", new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1"), new Money(10_000, "EUR")));
         }
         long id = shop.approved(tickets(1));
-        refundInDashboard("debit-1", 1_000, 500);
+        refundInDashboard("debit-1", 500, 500, 500);
+
         shop.runAndSend();
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("payment_changed");
 
-        long again = shop.checked(ANN, List.of(line("k-1", "order-1", 1_500L)));
-
-        assertThat(shop.lines(again)).extracting(LineResult::verdict).containsExactly(LineVerdict.LOOKS_REPEATED);
+        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
     }
 
     @Test
@@ -481,7 +446,7 @@ class BatchCheckTest {
     }
 
     @Test
-    void two_exports_that_were_checked_side_by_side_pay_a_debt_once() {
+    void two_exports_that_were_checked_side_by_side_pay_once() {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
 

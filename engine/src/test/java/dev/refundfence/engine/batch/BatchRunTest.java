@@ -19,7 +19,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
@@ -43,7 +42,6 @@ import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,21 +188,6 @@ class BatchRunTest {
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
     }
 
-    @Test
-    void a_line_that_a_callers_preview_has_refused_is_noted_on_its_payment_at_the_start() {
-        String payment = shop.store.payment();
-        var lines = new ArrayList<>(tickets(11));
-        lines.add(line("too-much", payment, 20_000L));
-        long id = shop.checked(CALLER, lines);
-
-        shop.start(id, CALLER);
-        shop.runWithoutSends();
-
-        Instant refusedAt = shop.store.transactions.read(
-                sql -> PaymentTables.find(sql, SHOP.value(), payment).getFirstRefusedAt());
-        assertThat(refusedAt).isEqualTo(shop.batch(id).createdAt());
-    }
-
     private long approvedAndPastItsTrial(List<BatchLine.Request> lines) {
         long id = shop.approved(lines);
         shop.runWithoutSends();
@@ -213,7 +196,7 @@ class BatchRunTest {
     }
 
     private void limitTo(double refundsPerSecond) {
-        int requests = SendRules.expectedRequests(shop.providers.get(LEDGER).contract(), false, Duration.ZERO);
+        int requests = SendRules.expectedRequests(shop.providers.get(LEDGER).contract(), false);
         shop.controls.change(
                 LEDGER, new Change(null, refundsPerSecond * requests, null), new AuditInfo("ann", "a real limit"));
     }
@@ -281,10 +264,20 @@ class BatchRunTest {
         shop.runAndSend();
 
         assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
-        assertThat(shop.lines(id))
-                .extracting(LineResult::code)
-                .containsExactly("batch_cancelled", "batch_cancelled", null);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(CANCELLED, CANCELLED, PAID);
         assertThat(shop.batch(id).endedAt()).isNotNull();
+    }
+
+    @Test
+    void cancel_closes_a_declined_line_without_a_top_up() {
+        long id = shop.approved(tickets(1));
+        declineNext(new ProviderOutcome.Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false));
+        shop.runAndSend();
+
+        shop.batches.cancel(id, ANN, "wrong file");
+        shop.runWithoutSends();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1));
     }
 
     @Test
@@ -402,6 +395,33 @@ class BatchRunTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+    }
+
+    @Test
+    void line_with_a_tombstone_is_not_paid() {
+        long id = shop.approved(tickets(2));
+        shop.store.cancels.cancel(BatchFixture.key("k-1"));
+
+        shop.runAndSend();
+
+        assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(0L, 1L);
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+    }
+
+    @Test
+    void operator_cancels_one_line() {
+        long id = shop.approved(tickets(2));
+        shop.runWithoutSends();
+
+        shop.store.cancels.cancelAsOperator(BatchFixture.key("k-1"), "ann");
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+        assertThat(shop.batch(id).unhandledLines())
+                .as("lines offered for another check")
+                .isZero();
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {

@@ -17,11 +17,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
@@ -101,10 +103,11 @@ class UnpaidLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"paid_another_way", "rejected"})
-    void a_refund_that_operators_have_settled_has_no_successor(String code) {
+    @CsvSource({"paid_another_way, already_paid", "cancelled, rejected"})
+    void a_refund_that_operators_have_settled_has_no_successor(String state, String code) {
         long id = cancelledWithItsFirstLinesQueued(tickets(2));
-        shop.store.asOwner("UPDATE refund_jobs SET failure_code = '" + code + "' WHERE operation_key = 'k-1'");
+        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code
+                + "' WHERE operation_key = 'k-1'");
 
         assertThat(shop.lines(shop.checkedAgain(id, ANN)))
                 .extracting(LineResult::key)
@@ -136,7 +139,7 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batch(id).endedAt()).isNull();
@@ -207,7 +210,7 @@ class UnpaidLinesTest {
     void lines_are_not_marked_as_handled_before_a_new_failure_is_counted() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
 
         // The first click finds that a count is due, and the second that it is under way.
         for (int click = 0; click < 2; click++) {
@@ -234,7 +237,7 @@ class UnpaidLinesTest {
         shop.approved(List.of(line("k-1", "order-1", 1_500L)));
         shop.runWithoutSends();
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batch(first).unhandledLines()).isOne();
@@ -253,7 +256,7 @@ class UnpaidLinesTest {
             shop.runWithoutSends();
         }
 
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batches.listWithUnhandledLines(10))
@@ -278,24 +281,12 @@ class UnpaidLinesTest {
         shop.store.asOwner(
                 "UPDATE batch_verdicts SET verdict = 'refused', code = 'balance_undecided' WHERE line = 1 AND batch_id = "
                         + second);
-        new Cancellations(shop.store.transactions).cancel(key("k-1"));
+        decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batches.markHandled(second, "ann", 1, "c is not ours")).isInstanceOf(Batches.Answer.Done.class);
 
         assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isOne();
-    }
-
-    @Test
-    void a_file_with_a_line_that_was_set_aside_keeps_its_batch() {
-        String payment = shop.store.payment();
-        List<BatchLine.Request> file = List.of(line("a", payment, 3_000L));
-        long id = shop.approved(file);
-        shop.store.accepted(payment);
-        shop.runAndSend();
-
-        assertThat(shop.batch(id).endedAt()).isNotNull();
-        assertThat(shop.upload(ANN, file)).isEqualTo(id);
     }
 
     @Test
@@ -374,7 +365,12 @@ class UnpaidLinesTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("refunded_outside");
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("possible_duplicate");
+    }
+
+    private void decline(String key) {
+        shop.store.conclude(
+                shop.store.claimed(shop.job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
     }
 
     private long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {

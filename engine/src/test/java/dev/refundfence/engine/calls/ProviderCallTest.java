@@ -18,7 +18,6 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.ProviderOutcome.Unknown;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.sql.CommitUnknownException;
@@ -150,7 +149,7 @@ class ProviderCallTest {
     void request_that_cannot_be_rendered_begins_nothing() {
         Fence fence = store.held();
         provider.cannotRender();
-        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_CANNOT_BE_RENDERED));
+        assertThat(worker.send(fence)).isEqualTo(new NotSent(StopReason.REQUEST_INVALID));
         assertThat(provider.requests()).isEmpty();
         assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
         assertThat(store.rows.job(fence.jobId()).getFirstSentAt()).isNull();
@@ -182,7 +181,7 @@ class ProviderCallTest {
                 refusal(
                         "key too old",
                         ProviderCallTest::withAnOldKey,
-                        new NotSent(StopReason.KEY_TOO_OLD, "the provider may have forgotten the key", null)),
+                        new NotSent(StopReason.LOOK_UP_FIRST, "the provider may have forgotten the key", null)),
                 refusal("paused", () -> paused(), new NotSent(StopReason.PAUSED, "paused: credentials_refused", null)),
                 refusal(
                         "disputed",
@@ -230,15 +229,17 @@ class ProviderCallTest {
     }
 
     @Test
-    void stored_request_that_differs_from_the_row_is_never_sent_and_goes_to_an_operator() {
+    void altered_request_is_never_sent() {
         Fence fence = store.held();
-        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + fence.jobId());
+        long job = fence.jobId();
+        store.asOwner("UPDATE refund_jobs SET sent_request = 'refund of another payment' WHERE id = " + job);
 
         worker.sendAndWrite(fence);
 
         assertThat(provider.requests()).isEmpty();
-        assertThat(store.rows.attempt(fence).getCalledAt()).isNull();
-        assertThat(store.rows.job(fence.jobId()).getReviewReason()).isEqualTo(ReviewReason.REQUEST_ALTERED);
+        assertThat(store.rows.job(job).getFirstSentAt()).isNull();
+        assertThat(store.rows.job(job).getPendingReason())
+                .isEqualTo("not sent: the stored request does not match the refund");
     }
 
     @Test

@@ -98,6 +98,8 @@ class ArchetypePropertyTest {
             long movements = provider.movements();
             assertThat(movements).as("movements").isLessThanOrEqualTo(1);
             switch (decision) {
+                case Decision.PaidByChargeback paid ->
+                    throw new AssertionError("no generated history has a lost dispute");
                 case Decision.Complete complete -> assertThat(movements).isEqualTo(1);
                 case Decision.Fail refusal ->
                     assertThat(provider.isStillMoved()).isFalse();
@@ -141,7 +143,7 @@ class ArchetypePropertyTest {
         ProviderOutcome exchange(NextAction action) {
             if (action == SEND && isKeyTooOld()) {
                 history.claimed(SEND, now);
-                return new Unknown("key_too_old");
+                return new Unknown("look_up_first");
             }
             ProviderOutcome outcome = action == SEND ? provider.send(now) : provider.lookUp(now);
             // Only a reply becomes an observation, and a worker may die before it stores its call result.

@@ -5,13 +5,10 @@ import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.ExpectedVersion;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
-import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
@@ -20,7 +17,6 @@ import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
 import dev.refundfence.refund.CancelAnswer.Cancelled;
 import dev.refundfence.refund.CancelAnswer.Closed;
 import dev.refundfence.refund.CancelAnswer.InProgress;
-import dev.refundfence.refund.CancelAnswer.NotFound;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
@@ -54,12 +50,6 @@ class CancellationsTest {
         return store.cancels.cancel(key(job));
     }
 
-    /** Gives the claim back: nothing was sent, so it is to be sent in a minute. */
-    private static void unsent(Fence fence) {
-        Explanation why = Explanation.because("connection refused");
-        store.write(fence, new Decision.Reschedule(NextAction.SEND, Duration.ofMinutes(1), why));
-    }
-
     @Test
     void cancel_of_a_refund_that_was_never_claimed_frees_its_amount_and_publishes_an_event() {
         long job = store.accepted();
@@ -90,11 +80,11 @@ class CancellationsTest {
     }
 
     @Test
-    void cancel_after_a_begun_send_is_refused_whatever_came_of_it() {
+    void cancel_is_rejected_while_a_send_may_have_paid() {
         Fence fence = store.sending();
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
-        store.endedWithoutReply(fence, new NotSent("connection refused"));
-        unsent(fence);
+        store.endedWithoutReply(fence, new ProviderOutcome.Unknown("timeout"));
+        store.writes.write(fence);
         assertThat(cancel(fence.jobId())).isInstanceOf(AlreadyBegun.class);
         assertThat(store.rows.job(fence.jobId()).getState()).isEqualTo(RefundState.READY);
         assertThat(store.rows.paymentOf(fence.jobId()).getReservedMinor()).isEqualTo(1_500);
@@ -116,11 +106,33 @@ class CancellationsTest {
     }
 
     @Test
-    void refund_of_another_caller_is_not_found() {
+    void cancel_by_another_caller_leaves_the_refund_alone() {
         long job = store.accepted();
         RefundKey foreign = new RefundKey(new Caller("other"), key(job).operationKey());
-        assertThat(store.cancels.cancel(foreign)).isEqualTo(new NotFound());
+
+        assertThat(store.cancels.cancel(foreign)).isInstanceOf(CancelAnswer.CancelledBeforeRequest.class);
         assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.READY);
+    }
+
+    @Test
+    void operator_cancels_a_held_refund_of_the_shop() {
+        String payment = store.payment();
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, true);
+        long job = store.accepted(payment);
+
+        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(Cancelled.class);
+
+        store.disputes.setDisputed(StoreFixture.SHOP, payment, false);
+        assertThat(store.claim(job).result()).isEqualTo(CLOSED);
+        assertThat(store.rows.events(job)).endsWith("refund.cancelled");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("ann");
+    }
+
+    @Test
+    void operator_cannot_cancel_after_an_unanswered_send() {
+        long job = store.inReview().jobId();
+
+        assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadyBegun.class);
     }
 
     @RepeatedTest(5)
@@ -139,5 +151,14 @@ class CancellationsTest {
         long job = store.accepted();
         store.evidenceArrived(job, new ProviderOutcome.Succeeded("pr-" + job), true);
         assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
+    }
+
+    @Test
+    void cancel_succeeds_if_the_send_never_left() {
+        Fence fence = store.sending();
+        store.endedWithoutReply(fence, new NotSent("connection refused"));
+        store.writes.write(fence);
+
+        assertThat(cancel(fence.jobId())).isInstanceOf(Cancelled.class);
     }
 }

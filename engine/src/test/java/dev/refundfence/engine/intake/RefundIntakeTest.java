@@ -9,6 +9,7 @@ import dev.refundfence.core.ProviderKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Disputes;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderContract.Capabilities;
 import dev.refundfence.refund.AcceptAnswer;
@@ -21,7 +22,6 @@ import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.refund.ValidRefundRequest.Extras;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -191,15 +191,11 @@ class RefundIntakeTest {
     void a_line_of_a_file_is_held_during_a_dispute() {
         String payment = store.payment();
         store.rows.dispute(payment);
-        var at = store.payments
-                .find(StoreFixture.SHOP, payment)
-                .orElseThrow()
-                .payment()
-                .providerRef();
-        var terms = new RefundIntake.BatchTerms(1, Instant.EPOCH, "ann", true);
-        var line = new RefundIntake.BatchRequest(StoreFixture.request(payment, 3_000), at, null, 0, null, null);
 
-        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, terms, line));
+        var terms = new Requester.Batch(1, "ann", true);
+        var line = StoreFixture.request(payment, 3_000);
+
+        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, line, terms, 0));
 
         assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
     }

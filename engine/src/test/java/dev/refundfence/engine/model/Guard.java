@@ -109,10 +109,10 @@ enum Guard {
             one(REPLAYS, Fault.HINT),
             "No refund is closed on a hint until a look-up confirms it, or two operators do with `confirm_outflow`.",
             "A false hint closes a refund that was never sent."),
-    EVERY_WRITE_APPLIES_EVIDENCE(
+    NO_CANCEL_OVER_UNREAD(
             Violation.STUCK,
             one(REPLAYS, Fault.HINT, Fault.CANCEL).withClaims(1),
-            "Whatever closes a refund marks its evidence as read. Its outflows carry what is still in doubt.",
+            "A cancellation is rejected while the refund has unread evidence.",
             "A cancelled refund keeps unread evidence that no claim will read."),
     EVIDENCE_REOPENS_REVIEW(
             Violation.STUCK,
@@ -177,12 +177,12 @@ enum Guard {
     OPERATOR_WAITS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.OPERATOR),
-            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that.",
+            "An operator's release, and its proposal, are refused until max_in_flight has passed since the last send began. An unanswered send must also be looked up after that. A closed refund whose sends were all answered need not wait.",
             "An operator finds nothing at the provider, the request then arrives, and our records say failed."),
     CANCEL_LOOKS_FOR_SENDS(
             Violation.CLOSED_WRONG,
             one(REPLAYS, Fault.DELAY, Fault.CANCEL),
-            "A cancellation is refused once any send has begun.",
+            "A cancellation is rejected while any send may have paid.",
             "A refund is cancelled while its request is in flight."),
     RESERVED_IN_ONE_STATEMENT(
             Violation.OVER_CAPTURED,

@@ -84,12 +84,12 @@ final class OperationExecutor {
         }
     }
 
-    private static String resultOfCancel(World world) {
-        boolean sent = world.everSent();
-        boolean idle = ManualSteps.isIdleAndUnpaid(world.job);
+    private String resultOfCancel(World world) {
+        boolean sent = world.maySendHavePaid();
+        boolean idle = manual.isIdleAndUnreported(world);
         return switch (world.job.state) {
             case CANCELLED -> "Cancelled";
-            case SUCCEEDED, FAILED, RETURNED -> "Closed";
+            case SUCCEEDED, FAILED, RETURNED, PAID_ANOTHER_WAY -> "Closed";
             case READY, RUNNING, MANUAL_REVIEW -> sent ? "AlreadyBegun" : idle ? "Cancelled" : "InProgress";
         };
     }

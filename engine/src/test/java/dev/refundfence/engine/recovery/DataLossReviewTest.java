@@ -19,6 +19,7 @@ import dev.refundfence.engine.review.Resolutions.DecisionMode;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.BeginAnswer;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -71,7 +72,7 @@ class DataLossReviewTest {
     @Test
     void refund_held_for_approval_still_needs_its_approval() {
         ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         long held = store.rows.jobId(request.key());
         store.recoverFromDataLoss();
         assertUnsentInReview(held);

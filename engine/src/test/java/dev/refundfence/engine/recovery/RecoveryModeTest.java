@@ -17,6 +17,7 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.recovery.DataLossDetector.WorkflowResult;
 import dev.refundfence.engine.recovery.Recovery.RejectedException;
 import dev.refundfence.engine.review.ReviewFixture;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.StopReason;
@@ -117,7 +118,7 @@ class RecoveryModeTest {
     void cancels_are_rejected() {
         long job = store.accepted();
         ValidRefundRequest atDesk = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(atDesk, "ann");
+        store.acceptances.accept(atDesk, new Requester.Operator("ann"));
         recovery.start(ANN);
 
         assertRejectedByMode(() -> store.cancels.cancel(store.rows.key(job)));

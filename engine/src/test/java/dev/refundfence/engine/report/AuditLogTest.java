@@ -26,6 +26,7 @@ import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.settlement.SettlementFile;
 import dev.refundfence.engine.settlement.SettlementFiles;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,9 +87,9 @@ class AuditLogTest {
         Approver approvals = new Approver(store.transactions);
         ValidRefundRequest owed = StoreFixture.request(store.payment(), 900);
         ValidRefundRequest mistaken = StoreFixture.request(store.payment(), 800);
-        store.acceptances.accept(owed, "ann");
+        store.acceptances.accept(owed, new Requester.Operator("ann"));
         approvals.approve(approvals.look(owed.key()), "bob");
-        store.acceptances.accept(mistaken, "ann");
+        store.acceptances.accept(mistaken, new Requester.Operator("ann"));
         approvals.reject(approvals.look(mistaken.key()), "not owed", "bob");
     }
 

@@ -16,6 +16,7 @@ import dev.refundfence.engine.review.Reviews.OpenReview;
 import dev.refundfence.engine.review.rules.OtherMoney;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -146,7 +147,7 @@ class WorkListTest {
 
     @Test
     void request_that_waits_for_its_approval_was_begun_by_who_asked() {
-        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), "ann");
+        store.acceptances.accept(StoreFixture.request(store.payment(), 1_500), new Requester.Operator("ann"));
         List<OpenReview> items = work.page(null, WorkList.SortOrder.AGE, 0, 10);
 
         assertThat(begunBy("ann", items)).extracting(OpenReview::cause).containsExactly("held_approval");
@@ -156,12 +157,12 @@ class WorkListTest {
     @Test
     void an_unpaid_refund_is_listed_only_if_an_operator_asked_for_it_and_has_not_seen_its_end() {
         desk.failed();
-        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), "ann");
+        store.acceptances.accept(StoreFixture.request(store.payment(), 10_001), new Requester.Operator("ann"));
         var cancelledByCaller = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(cancelledByCaller, "ann");
+        store.acceptances.accept(cancelledByCaller, new Requester.Operator("ann"));
         store.cancels.cancel(cancelledByCaller.key());
         var rejected = StoreFixture.request(store.payment(), 1_500);
-        store.acceptances.accept(rejected, "ann");
+        store.acceptances.accept(rejected, new Requester.Operator("ann"));
         store.transactions.write(sql -> {
             new UnclaimedRefund(LockedRefund.lock(sql, rejected.key()), "bob", "a mistake").reject();
             return true;

@@ -11,6 +11,7 @@ import dev.refundfence.engine.db.Paused;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.ValidRefundRequest;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ class ApprovalDecisionsTest {
 
     private RefundKey asked() {
         ValidRefundRequest request = StoreFixture.request(payment, 1_500);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         return request.key();
     }
 
@@ -76,16 +77,6 @@ class ApprovalDecisionsTest {
 
         assertThat(approvals.approve(shown, "bob")).isEqualTo("REVIEW_CHANGED");
         assertThat(approvals.approve(approvals.look(key), "bob")).isEqualTo("applied");
-    }
-
-    @Test
-    void refund_that_replaces_another_of_the_same_amount_must_be_seen_too() {
-        long first = store.accepted(payment);
-        ReviewState seen = approvals.look(key);
-        store.cancels.cancel(store.rows.key(first));
-        store.accepted(payment);
-
-        assertThat(approvals.approve(seen, "bob")).isEqualTo("REVIEW_CHANGED");
     }
 
     @Test

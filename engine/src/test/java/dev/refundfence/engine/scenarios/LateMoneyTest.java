@@ -5,77 +5,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
-import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
-import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.PaymentRead;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.ReportedRefund.Status;
+import dev.refundfence.provider.SettlementLine;
 import dev.refundfence.refund.RefundState;
-import dev.refundfence.refund.ValidRefundRequest;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money that arrives or comes back after a decision or a proof. */
 @Tag("service")
 @Tag("slow")
 class LateMoneyTest extends ReadablePayment {
-
-    @Test
-    void an_accepted_overlap_opens_again_when_the_refund_that_had_bounced_arrives() {
-        turn(books.accept(3_000));
-        change(0, Status.PENDING);
-        refundInDashboard();
-        acceptAll();
-
-        change(0, Status.SUCCEEDED);
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
-
-    @Test
-    void closing_a_retry_with_a_pending_refund_leaves_a_case_until_it_arrives() {
-        turn(books.accept(3_000));
-        change(0, Status.PENDING);
-        closeAsAlreadyPaid(books.accept(3_000));
-        assertThat(books.cases()).containsExactly("not_paid_after_all", "not_paid_after_all");
-
-        change(0, Status.SUCCEEDED);
-
-        assertThat(books.cases()).doesNotContain("paid_twice");
-    }
-
-    @Test
-    void an_accepted_shortfall_opens_again_when_the_money_that_stood_in_comes_back() {
-        shortfall();
-        refundInDashboard();
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-        acceptCases();
-
-        change(1, Status.FAILED);
-
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-    }
-
-    @Test
-    void closing_a_retry_leaves_the_case_of_the_refund_that_was_paid_by_a_transfer() {
-        books.resolve(failed(), Resolution.PAID_ANOTHER_WAY, Details.NONE);
-        refundInDashboard();
-
-        closeAsAlreadyPaid(books.accept(3_000));
-
-        assertThat(books.cases()).containsExactly("paid_twice");
-    }
 
     @Test
     void a_failed_refund_that_is_paid_after_its_retry_is_paid_twice() {
@@ -165,23 +117,6 @@ class LateMoneyTest extends ReadablePayment {
         change(0, Status.SUCCEEDED);
 
         assertThat(books.cases()).containsExactly("exceeds_captured");
-    }
-
-    @Test
-    void a_second_recorded_transfer_is_a_case() {
-        var payment = new Subject.OfPayment(StoreFixture.SHOP, provider.name);
-        for (String receipt : List.of("receipt 1", "receipt 2")) {
-            assertThat(books.cases()).isEmpty();
-            store.decide(new Proposal(
-                    payment,
-                    store.resolutions.reviewState(payment).version(),
-                    Resolution.RECORD_TRANSFER,
-                    new Details(null, 3_000L, null, null, null, null),
-                    new Proposal.Justification(receipt, "paid by bank"),
-                    "ann"));
-        }
-
-        assertThat(books.cases()).containsExactly("paid_twice");
     }
 
     @Test
@@ -281,18 +216,6 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_is_dismissed_against_its_proof_stays_a_suspect() {
-        refundInDashboard();
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
-
-        long job = books.accept(3_000);
-
-        assertThat(turn(job)).isEqualTo("manual_review");
-        books.resolve(job, Resolution.BOTH_OWED, Details.NONE);
-        assertThat(turn(job)).isEqualTo("succeeded");
-    }
-
-    @Test
     void a_dismissed_dispute_is_polled_so_that_its_next_loss_is_news() {
         disputes = List.of(dispute(Dispute.Status.LOST));
         hint(0);
@@ -302,24 +225,10 @@ class LateMoneyTest extends ReadablePayment {
         books.lookUp();
 
         disputes = List.of(dispute(Dispute.Status.LOST));
-        assertThat(turn(books.accept(3_000))).isEqualTo("failed");
+        turn(books.accept(3_000));
 
+        assertThat(provider.refunds).isEmpty();
         assertThat(books.entries()).contains("confirmed 3000");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_refusal_under_a_key_that_an_operator_used_first_makes_later_money_a_suspect(boolean callerAsksToo) {
-        ValidRefundRequest shared = StoreFixture.request(provider.name, 1_000_000);
-        store.acceptances.accept(shared, "ann");
-        if (callerAsksToo) {
-            store.acceptances.accept(shared);
-            turn(books.askAsOperator(3_000));
-        } else {
-            refundInDashboard();
-        }
-
-        assertThat(turn(books.accept(2_500))).isEqualTo("manual_review");
     }
 
     @ParameterizedTest
@@ -337,50 +246,13 @@ class LateMoneyTest extends ReadablePayment {
         assertThat(books.cases()).containsExactly("hint_unproven");
     }
 
-    @ParameterizedTest
-    @CsvSource({"dashboard", "plain refund"})
-    void an_accepted_shortfall_opens_again_when_its_money_comes_back_without_a_webhook(String money) {
-        shortfall();
-        if (money.equals("dashboard")) {
-            refundInDashboard();
-        } else {
-            assertThat(turn(books.accept(3_000))).isEqualTo("succeeded");
-        }
-        acceptCases();
-        store.transactions.write(sql -> StoreFixture.recount(sql, StoreFixture.SHOP.value(), provider.name));
-        assertThat(books.cases()).as("while the money is there").isEmpty();
-        provider.refunds.get(1).status = Status.FAILED;
-
-        books.lookUp();
-
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-    }
-
     @Test
-    void an_accepted_shortfall_opens_again_when_a_part_of_its_money_fails() {
+    void unpaid_customer_stays_a_case() {
         shortfall();
-        provider.make(null, 100);
-        change(1, Status.SUCCEEDED);
-        provider.make(null, 2_900);
-        change(2, Status.SUCCEEDED);
-        acceptCases();
-
-        change(2, Status.FAILED);
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
-    void a_shortfall_cannot_be_accepted_without_money_in_the_books_or_during_a_dispute() {
-        shortfall();
-        proposeToAcceptCases();
-        assertThat(books.cases()).containsExactly("not_paid_after_all");
-        refundInDashboard();
-        books.inbox.store(books.source(), dispute(Dispute.Status.OPEN));
 
         proposeToAcceptCases();
 
-        assertThat(books.cases()).contains("not_paid_after_all");
+        assertThat(books.cases()).containsExactly("not_paid_after_all");
     }
 
     @Test
@@ -396,17 +268,6 @@ class LateMoneyTest extends ReadablePayment {
     }
 
     @Test
-    void an_accepted_shortfall_opens_again_when_a_dispute_is_won_whose_opening_was_not_reported() {
-        shortfall();
-        refundInDashboard();
-        acceptCases();
-
-        books.inbox.store(books.source(), dispute(Dispute.Status.WON));
-
-        assertThat(books.cases()).contains("not_paid_after_all");
-    }
-
-    @Test
     void the_event_of_a_second_loss_revives_a_dismissed_dispute_even_after_a_read() {
         books.show(dispute(Dispute.Status.LOST));
         overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.DISPUTE);
@@ -418,6 +279,37 @@ class LateMoneyTest extends ReadablePayment {
                 books.source(), new Dispute("dp", List.of(provider.name), Dispute.Status.LOST, THIRTY, lostAgain));
 
         assertThat(books.entries()).containsExactly("confirmed 3000");
+    }
+
+    @Test
+    void return_under_another_id_is_found_by_our_key() {
+        long job = books.accept(3_000);
+        turn(job);
+        provider.refunds.getFirst().status = Status.FAILED;
+
+        String key = store.rows.job(job).getProviderKey();
+        books.inbox.store(
+                StoreFixture.LEDGER,
+                provider.name,
+                new SettlementLine(1, key, "own", THIRTY, SettlementLine.Status.RETURNED));
+        books.lookUp();
+
+        assertThat(store.rows.job(job).getState()).isEqualTo(RefundState.RETURNED);
+    }
+
+    @Test
+    void dismissed_hint_stops_a_send_whose_read_lists_it() {
+        provider.make(null, 3_000);
+        long job = books.accept(3_000);
+        PaymentRead whole = answer;
+        // The list of a read that breaks off is only a hint.
+        answer = new PaymentRead.NoAnswer(new ProviderOutcome.NotSent("broke off"));
+        turn(job);
+        answer = whole;
+        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.REFUND);
+
+        assertThat(turn(job)).isEqualTo("ready");
+        assertThat(books.entries()).containsExactly("reported 3000");
     }
 
     /** A refund is closed with one made in the dashboard, which then comes back. */
@@ -436,13 +328,8 @@ class LateMoneyTest extends ReadablePayment {
 
     private void closeAsAlreadyPaid(long job) {
         assertThat(turn(job)).isEqualTo("manual_review");
-        long suspect = store.standing(job).suspects().getLast().id();
-        assertThat(books.resolve(job, Resolution.ALREADY_PAID, ProposalDetails.ofOutflow(suspect)))
-                .isInstanceOf(ResolutionAnswer.Applied.class);
-    }
 
-    private void acceptAll() {
-        assertThat(books.cases()).containsExactlyInAnyOrder("not_paid_after_all", "paid_twice");
-        acceptCases();
+        assertThat(books.resolve(job, Resolution.ALREADY_PAID, Details.NONE))
+                .isInstanceOf(ResolutionAnswer.Applied.class);
     }
 }

@@ -29,6 +29,7 @@ import dev.refundfence.engine.review.Approver;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
@@ -101,7 +102,7 @@ final class OnePayment {
 
     long askAsOperator(long minor, Runnable beforeApproval) {
         ValidRefundRequest request = StoreFixture.request(name, minor);
-        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, "ann"))
+        long job = ((AcceptAnswer.Accepted) store.acceptances.accept(request, new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         beforeApproval.run();

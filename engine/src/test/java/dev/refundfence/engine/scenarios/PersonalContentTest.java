@@ -30,6 +30,7 @@ import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.schema.DefaultSchema;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentRead;
@@ -369,7 +370,7 @@ class PersonalContentTest {
     /** An operator's refund of 9.00 EUR, with the name in the reason of its rejection. */
     private ValidRefundRequest rejected() {
         ValidRefundRequest request = request(store.payment(), 900);
-        store.acceptances.accept(request, "ann");
+        store.acceptances.accept(request, new Requester.Operator("ann"));
         var approver = new Approver(store.transactions);
         assertThat(approver.reject(approver.look(request.key()), NAME, "bob")).isEqualTo("rejected");
         return request;

@@ -9,6 +9,7 @@ import dev.refundfence.engine.fence.Holds;
 import dev.refundfence.engine.report.PersonalContent;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.review.rules.ReviewState;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.fake.FakeAdyen;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.fake.FakeStripe;
@@ -117,7 +118,7 @@ class SentFieldsTest {
     void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
             Boolean transfer, Boolean fee) {
         assertThat(plain.turn(plain.accept(request(Map.of(), flags(transfer, fee)))))
-                .isEqualTo("payment_unsupported");
+                .isEqualTo("check_payment");
         assertThat(stripe.receivedFields(payment)).isEmpty();
     }
 
@@ -153,7 +154,7 @@ class SentFieldsTest {
     void a_resend_has_the_first_requests_parameters_although_the_settings_have_changed() {
         stripe.refuseNext(payment, "\"code\":\"parameter_missing\"");
         long job = sending.accept(request(GUEST, REVERSAL));
-        assertThat(sending.turn(job)).isEqualTo("refused_for_now");
+        assertThat(sending.turn(job)).isEqualTo("fix_and_resend");
         String first = store.rows.job(job).getSentRequest();
         plain.propose(job, SEND_AGAIN);
         plain.approve(job);
@@ -266,7 +267,7 @@ class SentFieldsTest {
 
     @Test
     void the_callers_request_with_metadata_repeats_an_operators_request_under_its_key() {
-        sending.intake.accept(request(Map.of(), REVERSAL), "ann");
+        sending.intake.accept(request(Map.of(), REVERSAL), new Requester.Operator("ann"));
 
         assertThat(sending.intake.accept(request(GUEST, REVERSAL))).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
         assertThat(sending.intake.accept(request(GUEST, Map.of()))).isInstanceOf(AcceptAnswer.Conflict.class);
@@ -285,7 +286,8 @@ class SentFieldsTest {
     @ParameterizedTest
     @ValueSource(strings = {"provider_fields = '{\"reverse_transfer\": false}'", "metadata = '{\"guest\": \"Smith\"}'"})
     void an_approval_does_not_cover_fields_that_somebody_has_changed(String change) {
-        long job = ((AcceptAnswer.Accepted) sending.intake.accept(request(GUEST, REVERSAL), "ann"))
+        long job = ((AcceptAnswer.Accepted)
+                        sending.intake.accept(request(GUEST, REVERSAL), new Requester.Operator("ann")))
                 .refund()
                 .jobId();
         sending.approve(job);
@@ -341,8 +343,8 @@ class SentFieldsTest {
         plain.turn(job);
         store.rows.sendsWereBegun(job, "3 HOUR");
         store.rows.execute(
-                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'declined_after_unknown', next_run_at = NULL,"
-                        + " waits_for = 'review_declined_after_unknown' WHERE id = " + job);
+                "UPDATE refund_jobs SET state = 'manual_review', review_reason = 'outcome_unknown', next_run_at = NULL,"
+                        + " waits_for = 'review_outcome_unknown' WHERE id = " + job);
 
         assertThat(plain.propose(job, SEND_WITHOUT_REVERSAL))
                 .isInstanceOfSatisfying(

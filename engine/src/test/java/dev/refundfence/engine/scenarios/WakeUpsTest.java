@@ -2,12 +2,12 @@ package dev.refundfence.engine.scenarios;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.rules.Backoff;
 import dev.refundfence.engine.report.WorkList;
-import dev.refundfence.engine.review.ProposalDetails;
 import dev.refundfence.engine.review.Resolutions;
 import dev.refundfence.engine.review.rules.Proposal;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
@@ -22,7 +22,6 @@ import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,7 @@ class WakeUpsTest extends ReadablePayment {
     private static final String CAPTURE_FAILED = "CAPTURE_FAILED";
 
     @ParameterizedTest
-    @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, REFUNDED_OUTSIDE"})
+    @CsvSource({"8000, EXCEEDS_REFUNDABLE", "3000, POSSIBLE_DUPLICATE"})
     void a_review_ends_when_the_money_that_caused_it_comes_back(long minor, ReviewReason reason) {
         long job = inReviewBesideDashboardRefund(minor);
         assertThat(store.rows.job(job).getReviewReason()).isEqualTo(reason);
@@ -55,9 +54,10 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         turn(job);
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, true);
-        assertThat(state(job)).isEqualTo("manual_review");
-
         refusal = null;
+        turn(job);
+        assertThat(provider.refunds).isEmpty();
+
         store.disputes.setDisputed(StoreFixture.SHOP, provider.name, false);
 
         assertThat(turn(job)).isEqualTo("succeeded");
@@ -96,18 +96,6 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void approving_a_proposal_that_has_lapsed_does_not_send_its_refund() {
-        long job = inReviewBesideDashboardRefund(8_000);
-        long proposal = propose(job, Resolution.CONFIRM_NOTHING_MOVED, Proposal.Details.NONE);
-        lastRefundComesBack();
-
-        assertThat(store.approve(proposal, "bob")).isInstanceOf(ResolutionAnswer.Refused.class);
-        store.transactions.write(sql -> StoreFixture.recount(sql, "shop", provider.name));
-
-        assertThat(state(job)).isEqualTo("manual_review");
-    }
-
-    @Test
     void earlier_goodwill_by_an_operator_does_not_keep_a_review() {
         turn(books.askAsOperator(500));
         long job = inReviewBesideDashboardRefund(3_000);
@@ -124,7 +112,7 @@ class WakeUpsTest extends ReadablePayment {
 
         turn(job);
 
-        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("payment_unread");
+        assertThat(store.rows.job(job).getWaitsFor().word()).isEqualTo("stalled");
     }
 
     @Test
@@ -185,9 +173,10 @@ class WakeUpsTest extends ReadablePayment {
         turn(job);
         assertThat(turn(job)).isEqualTo("manual_review");
 
-        books.show(dispute(Dispute.Status.LOST));
+        books.show(new Dispute(
+                "dp", List.of(provider.name), Dispute.Status.LOST, new Money(OnePayment.CAPTURED, "EUR"), null));
 
-        assertThat(turn(job)).isEqualTo("failed");
+        assertThat(turn(job)).isEqualTo("paid_another_way");
     }
 
     @ParameterizedTest
@@ -237,18 +226,6 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_refund_that_an_operator_has_found_paid_is_not_cancelled() {
-        long job = inReviewBesideDashboardRefund(3_000);
-        propose(
-                job,
-                Resolution.ALREADY_PAID,
-                ProposalDetails.ofOutflow(
-                        store.standing(job).suspects().getFirst().id()));
-
-        assertThat(store.cancels.cancel(store.rows.key(job))).isInstanceOf(CancelAnswer.InProgress.class);
-    }
-
-    @Test
     void a_review_stays_if_an_operator_has_asked_for_a_refund_that_may_replace_it() {
         long job = inReviewBesideDashboardRefund(3_000);
         books.askAsOperator(3_000);
@@ -259,35 +236,10 @@ class WakeUpsTest extends ReadablePayment {
     }
 
     @Test
-    void a_review_stays_while_operators_may_be_correcting_a_mistyped_transfer() {
-        long job = books.accept(3_000);
-        recordTransfer(300);
-        assertThat(turn(job)).isEqualTo("manual_review");
-
-        overrule(Resolution.DISMISS_OUTFLOW, OutflowKind.TRANSFER);
-
-        assertThat(state(job)).isEqualTo("manual_review");
-    }
-
-    @Test
-    void a_refund_that_keeps_returning_to_review_stays_there() {
-        long job = books.accept(3_000);
-        List<String> states = new ArrayList<>();
-        for (int round = 0; round < 4; round++) {
-            refundInDashboard();
-            books.lookUp();
-            turn(job);
-            lastRefundComesBack();
-            states.add(state(job));
-        }
-
-        assertThat(states).containsExactly("ready", "ready", "ready", "manual_review");
-    }
-
-    @Test
     void a_stopped_refund_skips_its_backoff_when_the_report_is_refuted() {
         long job = books.accept(3_000);
         var reported = provider.make(null, 3_000);
+        unlisted = 1;
         books.tell(provider.event(reported, DashboardProvider.Form.FULL));
         assertThat(turn(job)).isEqualTo("ready");
         store.rows.execute("UPDATE refund_jobs SET next_run_at = next_run_at + INTERVAL 1 DAY WHERE id = " + job);
@@ -330,8 +282,7 @@ class WakeUpsTest extends ReadablePayment {
         refundInDashboard();
         long kept = books.accept(2_000);
         long job = books.accept(5_000);
-        var old = provider.make(null, 100);
-        old.madeBy = Instant.parse("2020-01-01T00:00:00Z");
+        provider.make(null, 100);
         assertThat(List.of(turn(kept), turn(job))).containsOnly("manual_review");
         propose(job, Resolution.BOTH_OWED, Proposal.Details.NONE);
 

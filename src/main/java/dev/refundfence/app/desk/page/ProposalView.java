@@ -10,7 +10,6 @@ import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.ReportedRefund.Status;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,7 @@ public record ProposalView(
 
     public static ProposalView of(ResolutionRow proposal, ReviewState reviewState) {
         Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
-        Optional<Outflow> named = Stream.concat(reviewState.outflows().stream(), reviewState.suspects().stream())
+        Optional<Outflow> named = reviewState.outflows().stream()
                 .map(PaymentBooks.OutflowEntry::outflow)
                 .filter(outflow -> Objects.equals(proposal.outflow(), outflow.id()))
                 .findAny();

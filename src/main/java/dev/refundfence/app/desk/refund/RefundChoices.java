@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The decisions about a refund, arranged for its page. For example, the review {@code refunded_outside} asks what the other money was for,
- * so "Other money has paid it" and "Both are owed" come first. Templates call the public methods.
+ * The decisions about a refund, arranged for its page. For example, the review {@code possible_duplicate} asks what the other money was for,
+ * so "Already paid" and "Both are owed" come first. Templates call the public methods.
  *
  * @param offered the decisions that are possible now, with the answers first
  * @param answers the decisions that answer the page's question, even those that are impossible now
@@ -46,30 +46,24 @@ public record RefundChoices(List<Choice> offered, List<Resolution> answers, Map<
         return new RefundChoices(answersFirst(view.standing().offered(), answers), answers, impossible);
     }
 
-    /** The decisions that answer the question in this reason's message {@code advice.*}. Empty if only an engineer can answer. */
+    /** The decisions that answer the question in this reason's message {@code advice.*}. */
     public static List<Resolution> answersTo(ReviewReason reason) {
         return switch (reason) {
             case PENDING_TOO_LONG -> List.of(LOOK_UP_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case OUTCOME_UNKNOWN, DATA_LOSS -> List.of(SEND_AGAIN, CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
-            case DECLINED_AFTER_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP ->
-                List.of(CONFIRM_SUCCEEDED, CONFIRM_NOTHING_MOVED);
             case AMOUNT_MISMATCH -> List.of(CONFIRM_SUCCEEDED);
-            case PROVIDER_UNREACHABLE, INTERNAL_ERROR -> List.of(SEND_AGAIN);
             case PAYMENT_DISPUTED,
                     NOT_CAPTURED,
-                    CAPTURED_LESS,
-                    PAYMENT_UNSUPPORTED,
+                    CHECK_PAYMENT,
                     INSUFFICIENT_BALANCE,
                     SELLER_BALANCE_LOW,
                     SELLER_DISCONNECTED,
-                    REFUSED_FOR_NOW,
+                    FIX_AND_RESEND,
                     REFUSAL_UNCLEAR -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED);
-
             case REVERSAL_REFUSED -> List.of(SEND_WITHOUT_REVERSAL, CONFIRM_NOTHING_MOVED);
             case EXCEEDS_REFUNDABLE -> List.of(ALREADY_PAID, CONFIRM_NOTHING_MOVED);
-            case REFUNDED_OUTSIDE -> List.of(ALREADY_PAID, BOTH_OWED);
-            case TRANSFER_UNAPPROVED -> List.of(PAID_ANOTHER_WAY);
-            case REQUEST_ALTERED -> List.of();
+            case POSSIBLE_DUPLICATE -> List.of(ALREADY_PAID, BOTH_OWED);
+            case DECISION_UNAPPROVED -> List.of(SEND_AGAIN, CONFIRM_NOTHING_MOVED, PAID_ANOTHER_WAY);
         };
     }
 

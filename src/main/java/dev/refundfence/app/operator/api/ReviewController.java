@@ -2,12 +2,14 @@ package dev.refundfence.app.operator.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.PageCursor;
+import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -21,6 +23,7 @@ import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
+import dev.refundfence.refund.CancelAnswer;
 import jakarta.validation.Valid;
 import java.security.Principal;
 import java.util.HashMap;
@@ -56,12 +59,19 @@ class ReviewController {
     private final WorkList workList;
     private final RefundQueries refunds;
     private final ReviewService service;
+    private final Cancellations cancellations;
 
-    ReviewController(Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service) {
+    ReviewController(
+            Reviews reviews,
+            WorkList workList,
+            RefundQueries refunds,
+            ReviewService service,
+            Cancellations cancellations) {
         this.reviews = reviews;
         this.workList = workList;
         this.refunds = refunds;
         this.service = service;
+        this.cancellations = cancellations;
     }
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
@@ -125,6 +135,37 @@ class ReviewController {
         RefundDetails details = Objects.requireNonNull(refunds.details(key), "refunds are never deleted");
         return new RefundResponse(
                 details, Objects.requireNonNull(refunds.find(key)).sentFields(), reviewState);
+    }
+
+    /**
+     * Cancels a refund that cannot have been paid, whoever requested it, and returns it. Safe to repeat. Like every POST here, it needs
+     * {@code Content-Type: application/json}, although it has no fields.
+     */
+    @PostMapping("/refunds/{caller}/{operationKey}/cancel")
+    @PreAuthorize("hasRole('REVIEWER')")
+    @CallerScoped
+    RefundResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
+        RefundKey key = parseRefundKey(caller, operationKey);
+        return switch (cancellations.cancelAsOperator(key, operator.getName())) {
+            case CancelAnswer.Cancelled cancelled -> getRefund(caller, operationKey);
+            case CancelAnswer.AlreadyBegun begun ->
+                throw new ProblemException(OperatorProblem.ALREADY_BEGUN, "the provider may have paid this refund");
+            case CancelAnswer.Closed closed ->
+                throw new ProblemException(
+                        OperatorProblem.ALREADY_CLOSED,
+                        "the refund has ended as " + closed.status().state().word());
+            case CancelAnswer.InProgress busy ->
+                throw new ProblemException(
+                        OperatorProblem.IN_PROGRESS,
+                        "a worker is processing the refund, or a report says that it was paid",
+                        busy.retryAfter());
+            case CancelAnswer.NotFound unknown ->
+                throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
+            case CancelAnswer.CancelledBeforeRequest never ->
+                throw new IllegalStateException("operators leave no tombstones");
+            case CancelAnswer.SignatureInvalid never ->
+                throw new IllegalStateException("the store checks no signatures");
+        };
     }
 
     /**

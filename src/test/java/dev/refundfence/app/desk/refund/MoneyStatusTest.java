@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.refund;
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.engine.report.QueuePositions.QueuePosition;
@@ -10,6 +11,7 @@ import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.HoldReason;
 import dev.refundfence.engine.types.OutflowKind;
+import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.BankDetailsWait;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.provider.StopReason;
@@ -31,8 +33,8 @@ class MoneyStatusTest {
                             .status())
                     .isEqualTo(MoneyStatus.OUTCOME_UNKNOWN);
         }
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).sent("unknown").status())
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).sent("unknown").status())
                 .isEqualTo(MoneyStatus.IN_REVIEW_UNKNOWN);
     }
 
@@ -40,8 +42,8 @@ class MoneyStatusTest {
     void after_a_lost_reply_every_review_warns_against_ending_the_refund() {
         String warning = "Do not end it as failed";
 
-        assertThat(inReview(ReviewReason.CAPTURED_LESS).summary().nextStep()).doesNotContain(warning);
-        assertThat(inReview(ReviewReason.CAPTURED_LESS)
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT).summary().nextStep()).doesNotContain(warning);
+        assertThat(inReview(ReviewReason.CHECK_PAYMENT)
                         .sent("unknown")
                         .summary()
                         .nextStep())
@@ -68,15 +70,25 @@ class MoneyStatusTest {
 
     @Test
     void after_a_lost_dispute_no_payment_is_invited() {
-        SampleRefund lost = failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500);
+        SampleRefund lost = paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500);
         SampleRefund partly = failed("card_closed").withOtherMoney(OutflowKind.DISPUTE, 1499);
 
         assertThat(failed("card_closed").summary().nextStep()).contains("create a new refund");
-        assertThat(lost.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.probably");
-        assertThat(partly.view().paidOtherwiseWarning()).isEqualTo("paid_otherwise.possibly");
-        assertThat(lost.summary().nextStep())
-                .isEqualTo(partly.summary().nextStep())
-                .contains("Pay nothing more");
+        assertThat(lost.summary().where()).contains("your bank has taken back the whole payment");
+        assertThat(lost.summary().nextStep()).contains("No action is needed");
+        assertThat(partly.summary().nextStep()).contains("Pay nothing more");
+    }
+
+    @Test
+    void small_external_money_does_not_put_a_refund_in_doubt() {
+        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 200).status()).isEqualTo(MoneyStatus.SCHEDULED);
+        assertThat(ready().withOtherMoney(OutflowKind.DISPUTE, 1000).status())
+                .isEqualTo(MoneyStatus.MAYBE_PAID_OTHERWISE);
+    }
+
+    @Test
+    void unapproved_decision_is_not_called_a_transfer() {
+        assertThat(inReview(ReviewReason.DECISION_UNAPPROVED).status()).isEqualTo(MoneyStatus.IN_REVIEW_UNPAID);
     }
 
     @Test
@@ -152,7 +164,7 @@ class MoneyStatusTest {
 
     @Test
     void nobody_is_asked_whether_both_are_owed_before_the_other_money_is_confirmed() {
-        SampleRefund refund = inReview(ReviewReason.REFUNDED_OUTSIDE);
+        SampleRefund refund = inReview(ReviewReason.POSSIBLE_DUPLICATE);
 
         assertThat(refund.summary().nextStep()).contains("not confirmed yet");
         assertThat(refund.withOtherMoney(OutflowKind.REFUND, 1500).summary().nextStep())

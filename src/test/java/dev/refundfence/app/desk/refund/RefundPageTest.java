@@ -3,6 +3,7 @@ package dev.refundfence.app.desk.refund;
 import static dev.refundfence.app.desk.refund.SampleRefund.failed;
 import static dev.refundfence.app.desk.refund.SampleRefund.held;
 import static dev.refundfence.app.desk.refund.SampleRefund.inReview;
+import static dev.refundfence.app.desk.refund.SampleRefund.paidAnotherWay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.page.CurrentUser;
@@ -114,6 +115,12 @@ class RefundPageTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void review_shows_its_details(ReviewReason reason) {
+        assertThat(text(typical(reason), Language.ENGLISH)).contains("The details of the review");
+    }
+
     private static Map<String, SampleRefund> refunds() {
         Map<String, SampleRefund> all = new LinkedHashMap<>();
         for (RefundState state : RefundState.values()) {
@@ -139,7 +146,7 @@ class RefundPageTest {
         all.put("lost reply, then disputed", held(HoldReason.DISPUTED).sent("unknown"));
         all.put(
                 "lost reply, then stopped for a review",
-                inReview(ReviewReason.CAPTURED_LESS).sent("unknown"));
+                inReview(ReviewReason.CHECK_PAYMENT).sent("unknown"));
         all.put("bank details", ready().observed("send", "pending", new BankDetailsWait(null).reason(), 1500));
         all.put(
                 "queued for funds",
@@ -147,10 +154,11 @@ class RefundPageTest {
         all.put("provider paused", ready().with(it -> it.isPaused = true));
         all.put("batch cancelled", ready().with(it -> it.batchState = BatchState.CANCELLED));
         all.put("declared", new SampleRefund(RefundState.SUCCEEDED).after(TransitionCause.DECLARED, null));
-        all.put("transferred", failed("paid_another_way"));
-        all.put("already paid", failed("paid_another_way").after(TransitionCause.ALREADY_PAID, null));
+        all.put("transferred", paidAnotherWay(TransitionCause.MANUAL_PAYOUT));
+        all.put("already paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1500));
+        all.put("partly paid", paidAnotherWay(TransitionCause.ALREADY_PAID).withOtherMoney(OutflowKind.REFUND, 1000));
         all.put("unknown failure code", failed("a_raw_code"));
-        all.put("charged back", failed("dispute_lost").withOtherMoney(OutflowKind.DISPUTE, 1500));
+        all.put("charged back", paidAnotherWay(TransitionCause.DISPUTE_LOST).withOtherMoney(OutflowKind.DISPUTE, 1500));
         all.put("returned and disputed", new SampleRefund(RefundState.RETURNED).with(it -> it.isDisputed = true));
         return all;
     }
@@ -160,13 +168,12 @@ class RefundPageTest {
         return switch (reason) {
             case PENDING_TOO_LONG -> refund.answered("pending", 1500);
             case AMOUNT_MISMATCH -> refund.answered("mismatch", 1501);
-            case OUTCOME_UNKNOWN, NO_RESEND_GUARANTEE, AMBIGUOUS_LOOKUP -> refund.sent("unknown");
-            case DECLINED_AFTER_UNKNOWN -> refund.sent("unknown").sent("declined");
-            case INSUFFICIENT_BALANCE, REFUSED_FOR_NOW, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
+            case OUTCOME_UNKNOWN -> refund.sent("unknown");
+            case INSUFFICIENT_BALANCE, FIX_AND_RESEND, REVERSAL_REFUSED, REFUSAL_UNCLEAR ->
                 refund.sent("declined").observed("send", "declined", "E42", 1500);
-            case REFUNDED_OUTSIDE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
+            case POSSIBLE_DUPLICATE, EXCEEDS_REFUNDABLE -> refund.withOtherMoney(OutflowKind.REFUND, 1500);
             case PAYMENT_DISPUTED -> refund.with(it -> it.isDisputed = true);
-            case TRANSFER_UNAPPROVED -> refund.withUnconfirmed(OutflowKind.TRANSFER);
+
             default -> refund;
         };
     }

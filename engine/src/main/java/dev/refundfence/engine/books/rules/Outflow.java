@@ -6,9 +6,7 @@ import dev.refundfence.engine.types.OutflowState;
 import dev.refundfence.engine.types.ReportSource;
 import dev.refundfence.provider.ParsedRefund;
 import dev.refundfence.provider.ReportedRefund;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     counted on its money, or when the provider's list of refunds has lacked it
  * @param createdNoLaterThan a time by which the provider had made it, rounded down to its precision; null if unknown
  * @param countedAt since when it is deducted from what is refundable; null if it never was
- * @param confirmedAt when it last became {@code CONFIRMED}, or {@linkplain #isNewlySucceeded succeeded}; null if never
+ * @param confirmedAt when it last became {@code CONFIRMED}; null if never
  */
 public record Outflow(
         long id,
@@ -40,13 +38,6 @@ public record Outflow(
         @Nullable Instant confirmedAt) {
 
     /**
-     * If we hear of an outside refund only after a refund request, it still counts as the older of the two if the provider dates it this
-     * much before the request. The margin allows for clock differences, and for a customer who asks the caller and its support on the same
-     * day.
-     */
-    private static final Duration PROVIDER_DATE_MARGIN = Duration.ofDays(1);
-
-    /**
      * The reference of an {@link OutflowKind#UNEXPLAINED} outflow. {@code cause}: a dispute's id, an event's type, or null.
      */
     public static String unexplainedReference(String providerPaymentId, @Nullable String cause) {
@@ -61,7 +52,7 @@ public record Outflow(
     /**
      * Whether the caller has declared it as an earlier refund by another system. For example, a caller registers a ticket
      * with the 15.00 that its old system gave back, and then asks for 15.00 under a new key. The old refund lowers the
-     * balance, but does not stop the new one as a possible duplicate.
+     * balance, but the shop's new request has seen it, and so is no possible duplicate.
      */
     public boolean isHistory() {
         return source == ReportSource.HISTORY;
@@ -100,37 +91,23 @@ public record Outflow(
         return state() == OutflowState.CONFIRMED;
     }
 
+    /** Whether it is confirmed, and is not an open dispute, which may still be won. */
+    boolean hasLeft() {
+        return isConfirmed() && !(kind == OutflowKind.DISPUTE && isPending());
+    }
+
+    boolean isManualPayoutOfRefund() {
+        return kind == OutflowKind.TRANSFER && paysRefundId != null;
+    }
+
     /** Whether the provider has last shown it as on its way, or a dispute as open. */
     public boolean isPending() {
         return status.proven() == ReportedRefund.Status.PENDING;
     }
 
-    /** When we learnt that this money is gone. For a confirmed dispute that is its loss, not its first report. */
-    Instant learntAt() {
-        return Objects.requireNonNull(kind == OutflowKind.DISPUTE && isConfirmed() ? confirmedAt : countedAt);
-    }
-
-    /**
-     * Whether this outflow is older than a request of that time: we knew of it by then, or the provider dates the
-     * refund more than a day earlier. So last month's goodwill refund is older than today's request, even if we hear of
-     * it only now.
-     */
-    boolean predates(Instant request) {
-        return learntAt().isBefore(request)
-                || (kind == OutflowKind.REFUND && isBefore(createdNoLaterThan, request.minus(PROVIDER_DATE_MARGIN)));
-    }
-
     /** Whether we had heard of this money, or the provider had paid it, before that time. */
     public boolean wasPaidOrKnownBefore(Instant time) {
         return isBefore(countedAt, time) || isBefore(createdNoLaterThan, time);
-    }
-
-    /**
-     * Whether it is a refund that the provider's total may have included at that time. A batch's check keeps only that total of an
-     * unregistered payment, so the refunds that we find later go by the provider's date, if they have one.
-     */
-    boolean mayHaveBeenInTotalAt(Instant time) {
-        return kind == OutflowKind.REFUND && (createdNoLaterThan == null || wasPaidOrKnownBefore(time));
     }
 
     /** Whether it has failed or operators dismissed it, but a webhook that no look-up has checked yet says otherwise. */
@@ -152,18 +129,6 @@ public record Outflow(
                 && isConfirmed()
                 && hint != null
                 && hint.reportedStatus() == ReportedRefund.Status.UNKNOWN;
-    }
-
-    /**
-     * Whether the provider has confirmed its success since {@code before}, an earlier version of this outflow. That version must have been
-     * pending, or a refund that the provider had not confirmed or had put in doubt by a webhook.
-     */
-    public boolean isNewlySucceeded(Outflow before) {
-        OutflowStatus.OpenHint hint = before.status.openHint();
-        boolean wasContradicted = hint != null && !hint.refutable() && before.mayHaveComeBack() && !mayHaveComeBack();
-        return status.proven() == ReportedRefund.Status.SUCCEEDED
-                && (before.isPending()
-                        || (kind == OutflowKind.REFUND && (wasContradicted || before.status.proven() == null)));
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
@@ -206,7 +171,7 @@ public record Outflow(
         return Math.min(sum + minor, 1_000 * Money.MAX_MINOR);
     }
 
-    static boolean isBefore(@Nullable Instant instant, Instant limit) {
+    private static boolean isBefore(@Nullable Instant instant, Instant limit) {
         return instant != null && instant.isBefore(limit);
     }
 }

@@ -12,18 +12,21 @@ import org.jspecify.annotations.Nullable;
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
  * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
+ * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
  */
 public record RefundUnderReview(
         long id,
         long attempt,
         Money amount,
         boolean cancelRequested,
+        boolean canCancel,
         @Nullable ReviewReason reviewReason,
         @Nullable ReviewReason reviewReasonOfLastRefusal,
         @Nullable String sentRequest,
         SendHistory sends,
         int reportCount,
         boolean hasUnreadEvidence,
+        long bothOwedMinor,
         Approval approval) {
 
     /**

@@ -1,8 +1,5 @@
 package dev.refundfence.engine.fence.rules;
 
-import dev.refundfence.engine.books.rules.PaymentBooks;
-import dev.refundfence.refund.RefundState;
-import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,27 +16,5 @@ public final class ClaimFacts {
             wait = Wait.afterCall(wait, call, hasOpenSend);
         }
         return wait;
-    }
-
-    /** An open refund of a caller. */
-    public static PaymentBooks.Refund unsent(long id, long amountMinor, Instant acceptedAt) {
-        return new PaymentBooks.Refund(
-                id,
-                "this",
-                amountMinor,
-                acceptedAt,
-                null,
-                RefundState.RUNNING,
-                false,
-                false,
-                false,
-                null,
-                false,
-                false,
-                false,
-                null,
-                null,
-                false,
-                false);
     }
 }

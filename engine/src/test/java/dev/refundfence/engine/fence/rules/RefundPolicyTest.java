@@ -114,18 +114,18 @@ class RefundPolicyTest {
             case "no_money" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, false);
             case "replayed" -> new Declined("low", ReviewReason.INSUFFICIENT_BALANCE, true);
             case "for_dispute" -> new Declined("charge_disputed", ReviewReason.PAYMENT_DISPUTED, false);
-            case "for_now" -> new Declined("wrong_account", ReviewReason.REFUSED_FOR_NOW, false);
+            case "for_now" -> new Declined("wrong_account", ReviewReason.FIX_AND_RESEND, false);
             case "reversal" -> new Declined("transfer_already_reversed", ReviewReason.REVERSAL_REFUSED, false);
             case "unclear" -> new Declined("new_code", ReviewReason.REFUSAL_UNCLEAR, false);
             case "queued" -> new Pending("re_1", "queued", true);
             case "failed_low" -> new Failed("re_1", "low", ReviewReason.INSUFFICIENT_BALANCE);
             case "declined" -> new Declined("card_closed");
             case "not_sent" -> new NotSent("connect_refused");
-            case "altered" -> new NotSent(StopReason.REQUEST_ALTERED);
+            case "invalid" -> new NotSent(StopReason.REQUEST_INVALID);
             case "disputed" -> new NotSent(StopReason.DISPUTED);
-            case "transfer" -> new NotSent(StopReason.TRANSFER_UNAPPROVED);
+            case "proposal" -> new NotSent(StopReason.DECISION_UNAPPROVED);
             case "lost" -> new NotSent(StopReason.DISPUTE_LOST);
-            case "outside" -> new NotSent(StopReason.REFUNDED_OUTSIDE);
+            case "duplicate" -> new NotSent(StopReason.POSSIBLE_DUPLICATE);
             case "exceeds" -> new NotSent(StopReason.EXCEEDS_REFUNDABLE);
             case "currency" -> new NotSent(StopReason.PAYMENT_CURRENCY_DIFFERS);
             case "less" -> new NotSent(StopReason.CAPTURED_LESS);
@@ -148,6 +148,7 @@ class RefundPolicyTest {
             case Decision.Complete complete -> "complete " + complete.providerRefundId();
             case Reschedule next -> "reschedule " + next.next().word() + " " + seconds(next.after());
             case Decision.Fail fail -> "fail " + fail.code();
+            case Decision.PaidByChargeback paid -> "paid another way";
             case Decision.ManualReview review -> "review " + review.reason().word();
         };
     }
