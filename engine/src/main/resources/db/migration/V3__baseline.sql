@@ -703,7 +703,7 @@ CREATE TABLE review_resolutions (
     outflow_id         BIGINT        NULL,
     case_id            BIGINT        NULL,
     dispute_id         VARCHAR(255)  NULL,
-    -- For both_owed: the external money that operators saw. A manual payout of the refund has seen this much.
+    -- For both_owed and already_paid: how much of the external money was for something else than this refund.
     seen_minor         BIGINT        NULL,
     -- The caller to which move_payment gives the payment; null for every other resolution.
     to_caller          VARCHAR(64)   NULL,

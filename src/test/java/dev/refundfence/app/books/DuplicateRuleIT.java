@@ -64,11 +64,12 @@ class DuplicateRuleIT {
         assertThat(paid(purchase)).containsExactly(3_000L);
 
         Purchase.approve(purchase.propose(REFUND, "already_paid", ""));
+        assertThat(inbox(purchase)).containsExactly("unpaid");
         refundAtDesk(purchase, 490);
 
         assertShopIsTold(purchase, "paid_another_way");
         assertThat(paid(purchase)).containsExactly(3_000L, 490L);
-        assertThat(inbox(purchase)).isEmpty();
+        assertThat(inbox(purchase)).as("until it is marked as handled").containsExactly("unpaid");
     }
 
     @ParameterizedTest

@@ -376,6 +376,7 @@ public final class LockedPayment {
     /**
      * Money that has come back no longer counts as seen. For example, a desk refund has seen the shop's 30.00, which are then cancelled. A
      * later dashboard refund of 30.00 must not take their place. A refund that was paid another way keeps its amount for {@code CaseRules}.
+     * This needs no fence: it moves no refund, and the gate reads the amount under the same lock.
      */
     private void lowerSeenAmounts(PaymentBooks books) {
         for (PaymentBooks.Refund refund : books.refunds()) {

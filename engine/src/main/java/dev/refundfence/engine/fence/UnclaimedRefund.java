@@ -120,10 +120,19 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
         move(TransitionCause.MANUAL_PAYOUT);
     }
 
-    /** Closes the refund because other money, such as a dashboard refund, has paid the customer. */
-    public void closeAsAlreadyPaid() {
+    /**
+     * Closes the refund because other money, such as a dashboard refund, has paid the customer. If that money falls short, the refund
+     * stays in the inbox, so that nobody forgets the difference.
+     */
+    public void closeAsAlreadyPaid(long shortfallMinor) {
+
         refund.markAsPaidAnotherWay(TransitionCause.ALREADY_PAID);
         move(TransitionCause.ALREADY_PAID);
+
+        if (shortfallMinor > 0) {
+            Waits.set(refund.row, WaitsFor.Simple.UNPAID, refund.now());
+            refund.saveSchedule();
+        }
     }
 
     private void makeDue(NextAction next, TransitionCause cause, String pendingReason) {

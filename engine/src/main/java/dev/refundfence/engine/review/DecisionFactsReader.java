@@ -269,7 +269,8 @@ final class DecisionFactsReader {
                 toSendHistory(history),
                 history.observations().size(),
                 !history.unread().isEmpty(),
-                related.bothOwedMinor(row),
+                related.seenMinorOfLatest(row, Resolution.BOTH_OWED),
+                related.seenMinorOfLatest(row, Resolution.ALREADY_PAID),
                 toApproval(row, related));
     }
 

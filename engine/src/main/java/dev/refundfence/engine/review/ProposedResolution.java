@@ -55,9 +55,11 @@ record ProposedResolution(ReviewResolutionsRecord row) {
         row.setOutflowId(details.outflow());
         row.setCaseId(details.caseId());
         row.setSeenMinor(
-                proposal.resolution() == Resolution.BOTH_OWED
-                        ? facts.externalMoneyOfNextPayout().minor()
-                        : null);
+                switch (proposal.resolution()) {
+                    case BOTH_OWED -> facts.externalMoneyOfNextPayout().minor();
+                    case ALREADY_PAID -> facts.seenBeforeAlreadyPaidMinor();
+                    default -> null;
+                });
         row.setDisputeId(details.disputeId());
         row.setEvidence(proposal.justification().evidence());
         row.setReason(proposal.justification().reason());

@@ -146,11 +146,11 @@ final class RelatedRows {
                 .orElse(null);
     }
 
-    /** The external money that the refund's latest applied {@code both_owed} was about; 0 if there is none. */
-    long bothOwedMinor(RefundJobsRecord refund) {
+    /** The {@code seen_minor} of the refund's latest applied decision of this kind; 0 if there is none. */
+    long seenMinorOfLatest(RefundJobsRecord refund, Resolution resolution) {
         return resolutionsByPayment.getOrDefault(refund.getPaymentId(), List.of()).stream()
                 .filter(row -> refund.getId().equals(row.getJobId()))
-                .filter(row -> row.getResolution() == Resolution.BOTH_OWED && row.getStatus() == ProposalStatus.APPLIED)
+                .filter(row -> row.getResolution() == resolution && row.getStatus() == ProposalStatus.APPLIED)
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
                 .map(ReviewResolutionsRecord::getSeenMinor)
                 .orElse(0L);

@@ -176,7 +176,7 @@ record ResolutionEffects(
                 // Keep asking the provider about the external money, in case it comes back.
                 Cases.startPollingOutflows(
                         payment(), rules.facts().externalMoney().outflows()::contains);
-                decided.closeAsAlreadyPaid();
+                decided.closeAsAlreadyPaid(rules.facts().shortfallMinor());
             }
             case SEND,
                     CONFIRM_OUTFLOW,

@@ -37,7 +37,7 @@ public sealed interface WaitsFor {
         SELLER_BALANCE_LOW,
         /** The money came back, and no operator has dealt with that yet. */
         RETURNED,
-        /** An operator's refund has ended unpaid, and no operator has dealt with that yet. Unlike a caller, a person gets no event. */
+        /** An operator's refund has ended unpaid, or {@code already_paid} has left a difference. No operator has dealt with that yet. */
         UNPAID;
 
         @Override

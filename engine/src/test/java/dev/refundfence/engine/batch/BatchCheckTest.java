@@ -251,6 +251,25 @@ class BatchCheckTest {
     }
 
     @Test
+    void confirmation_lapses_when_the_confirmed_dashboard_refund_fails() {
+        String payment = shop.store.payment();
+        String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
+        long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        Reports.prove(
+                shop.store,
+                new ReportedRefund(
+                        confirmed, List.of("debit-" + payment), new Money(1_500, "EUR"), ReportedRefund.Status.FAILED));
+        refundInDashboard("debit-" + payment, 1_500);
+
+        shop.confirm(id, CALLER);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(id)).extracting(LineResult::state).containsExactly(RefundState.MANUAL_REVIEW);
+    }
+
+    @Test
     void a_line_of_a_cancelled_batch_that_support_has_paid_in_parts_is_not_paid_by_the_corrected_file() {
         String payment = shop.store.payment();
         shop.batches.cancel(shop.approved(List.of(line("a", payment, 3_000L))), ANN, "wrong file");

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Describes what happens after a lost reply under a contract. It runs the real rules on a history in which every send is lost,
- * every look-up finds nothing and no webhook arrives.
+ * every lookup finds nothing and no webhook arrives.
  */
 final class LostReply {
 
@@ -72,9 +72,9 @@ final class LostReply {
     private String lookUps() {
         String webhook = contract.capabilities().webhookIsProof() ? "an authentic webhook is proof" : "";
         if (way.isEmpty()) {
-            return webhook.isEmpty() ? "no look-up" : "no look-up, " + webhook;
+            return webhook.isEmpty() ? "no lookup" : "no lookup, " + webhook;
         }
-        return "look-up (" + way.get().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ") after "
+        return "lookup (" + way.get().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ") after "
                 + Durations.time(contract.lookup().visibilityDelay()) + (webhook.isEmpty() ? "" : ", " + webhook);
     }
 

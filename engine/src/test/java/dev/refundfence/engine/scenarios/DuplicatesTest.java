@@ -9,6 +9,7 @@ import dev.refundfence.engine.review.rules.Proposal.Details;
 import dev.refundfence.engine.review.rules.ResolutionAnswer;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.Resolution;
+import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReportedRefund.Status;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.AcceptAnswer;
@@ -125,6 +126,20 @@ class DuplicatesTest extends ReadablePayment {
         assertThat(store.rows.events(job)).endsWith("refund.paid_another_way").doesNotContain("refund.failed");
         assertThat(paid()).containsExactly(3_000L, 490L);
         assertThat(books.cases()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 0", "3490, 490"})
+    void difference_stays_in_the_inbox_and_ignores_money_seen_earlier(long minor, long difference) {
+        refundInDashboard();
+        long job = requestHavingSeen(Requester.SHOP, minor, 7_000);
+        refundInDashboard();
+        assertPossibleDuplicate(job);
+
+        apply(job, Resolution.ALREADY_PAID);
+
+        assertThat(store.standing(job).shortfallMinor()).isEqualTo(difference);
+        assertThat(store.rows.job(job).getWaitsFor()).isEqualTo(difference == 0 ? null : WaitsFor.Simple.UNPAID);
     }
 
     @Test

@@ -105,7 +105,7 @@ class DecisionPagesTest {
 
         Page ended = bob.open(page).send(APPROVE);
 
-        assertThat(ended.text()).contains("Partly paid another way", "€4.90 is missing");
+        assertThat(ended.text()).contains("Partly paid another way", "€4.90 is missing", "Mark as handled");
         Page form = ann.open(ended.select("a:contains(Refund the difference)").attr("href"));
         assertThat(form.select("#refund-amount").val()).isEqualTo("4.90");
         ann.open("/desk/payment/refund?caller=shop&amount=4.90&id=" + desk.payment(refund) + "&key="

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +66,9 @@ record CaseRules(PaymentBooks books) {
      * opens again when this text changes. For example, they accept two payouts for one refund while one is pending, and that one arrives.
      */
     private String payoutsFingerprint(@Nullable Refund refund) {
-        return Stream.of(
+        return Stream.concat(
                         refund == null ? Stream.<Outflow>of() : confirmedOutflowsOf(refund).stream(),
                         books.outflowsForFingerprint())
-                .flatMap(Function.identity())
-                .filter(Outflow::isConfirmed)
                 .distinct()
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .map(paid -> paid.id() + " " + paid.amount() + " " + paid.paysRefundId() + " " + paid.isPending())

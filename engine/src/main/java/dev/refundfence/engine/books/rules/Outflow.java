@@ -132,7 +132,7 @@ public record Outflow(
     }
 
     /** Whether operators have dismissed it although the provider last showed it as paid or on its way. */
-    boolean isDismissedButShownPaid() {
+    private boolean isDismissedButShownPaid() {
         return !lowersBalance()
                 && !isCallerReportedChargeback()
                 && status.proven() != null

@@ -67,11 +67,6 @@ public final class PaymentBooks {
             return requester instanceof Requester.Shop;
         }
 
-        /** Whether the outflow is exactly what we sent for this refund, and the refund never ended unpaid. */
-        boolean matchesSendAndNeverEndedUnpaid(Outflow outflow, long countedMinor) {
-            return !endedUnpaid && matchesWhatWeSent(outflow, countedMinor);
-        }
-
         boolean matchesWhatWeSent(Outflow outflow, long countedMinor) {
             return sent
                     && !noSendExecuted
@@ -294,7 +289,8 @@ public final class PaymentBooks {
     private boolean isSoleExpectedPayoutAmong(Predicate<Outflow> counted, Outflow outflow) {
         Refund refund = refunds.get(outflow.paysRefundId());
         return refund != null
-                && refund.matchesSendAndNeverEndedUnpaid(outflow, countedMinor(outflow))
+                && !refund.endedUnpaid()
+                && refund.matchesWhatWeSent(outflow, countedMinor(outflow))
                 && (refund.booking() == null || (isPayoutReportedToCaller(outflow) && !outflow.isPending()))
                 && unreversedOutflowsOf(refund).stream().filter(counted).count() == 1;
     }
@@ -356,7 +352,7 @@ public final class PaymentBooks {
                                 ? !isSoleExpectedPayoutOfItsRefund(outflow)
                                         || !paysRefund(outflow, Refund::isOfShop)
                                         || isUnprovenOrContradicted(outflow)
-                                : outflow.isDismissedButShownPaid() || outflow.isReversedButContradicted())
+                                : outflow.isReversedButContradicted())
                 // A negative sum shows that the stored balance is wrong.
                 && summedRefunds.reserved() >= 0
                 && balance().excess() == 0

@@ -105,7 +105,7 @@ public final class RefundPolicy {
             case NotFound notFound -> onNotFound(notFound);
             // The look-up cannot tell which refund is ours, and a wrong guess could pay twice or not at all.
             case Ambiguous ambiguous ->
-                review(ReviewReason.OUTCOME_UNKNOWN, "the look-up found " + ambiguous.candidates());
+                review(ReviewReason.OUTCOME_UNKNOWN, "the lookup found " + ambiguous.candidates());
             // Money moved or will move, but not as requested: an operator must decide what to record.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };

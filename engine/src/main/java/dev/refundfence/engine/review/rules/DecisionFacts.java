@@ -157,12 +157,16 @@ public record DecisionFacts(
                 payout.seenMinor());
     }
 
-    /** For example, 4.90 for a refund of 34.90 after a dashboard refund of 30.00. Money that was seen was for something else. */
-    private long shortfallMinor() {
-        // The answer already_paid marks all external money as seen.
-        long coveredMinor = refund().state() == RefundState.PAID_ANOTHER_WAY
-                ? externalMoney().minor()
-                : books.duplicateRule().unseenMinor(refund());
+    /** The external money that was for something else. Ending as paid another way overwrites the refund's own seen amount. */
+    public long seenBeforeAlreadyPaidMinor() {
+        return refund().state() == RefundState.PAID_ANOTHER_WAY
+                ? reviewed().seenAtAlreadyPaidMinor()
+                : refund().seenMinor();
+    }
+
+    /** What {@code already_paid} leaves unpaid: for example, 4.90 of a refund of 34.90 after a dashboard refund of 30.00. */
+    public long shortfallMinor() {
+        long coveredMinor = externalMoney().minor() - seenBeforeAlreadyPaidMinor();
         return Math.clamp(refund().amountMinor() - coveredMinor, 0, refund().amountMinor());
     }
 

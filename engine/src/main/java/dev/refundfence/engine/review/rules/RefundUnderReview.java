@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
  * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
+ * @param seenAtAlreadyPaidMinor what the refund had seen when operators last answered {@code already_paid}; 0 if they have not
  */
 public record RefundUnderReview(
         long id,
@@ -27,6 +28,7 @@ public record RefundUnderReview(
         int reportCount,
         boolean hasUnreadEvidence,
         long bothOwedMinor,
+        long seenAtAlreadyPaidMinor,
         Approval approval) {
 
     /**
