@@ -1,6 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.metrics.StandstillMonitor;
@@ -9,6 +10,7 @@ import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
 import dev.refundfence.app.support.SharedStack;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,7 @@ class StandstillIT {
                     scene.shop.capture(key, 1_000, "TWD");
                     assertThat(caller.refund(key, key, 600).status()).isEqualTo(201);
                 }
+                awaitAllQueued(scene);
                 threeMinutesPass(scene);
                 monitor.check();
 
@@ -74,6 +77,18 @@ class StandstillIT {
                     .isZero();
             assertThat(ann.open(scene.page("refund", "still-2")).text()).doesNotContain(BANNER, "Place in the queue");
         }
+    }
+
+    // Until the dispatcher notices the pause, a new refund may skip the queue. Its claim then puts it there.
+    private static void awaitAllQueued(DeskScene scene) {
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> scene.sql()
+                                .sql(
+                                        "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND lane = 'single' AND wake_at IS NULL")
+                                .param(CALLER)
+                                .query(Integer.class)
+                                .single()
+                        == KEYS.size());
     }
 
     // The sends of earlier tests must be old too, and so must those that the gate stopped.
