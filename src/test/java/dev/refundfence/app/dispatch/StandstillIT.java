@@ -1,7 +1,6 @@
 package dev.refundfence.app.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.metrics.StandstillMonitor;
@@ -10,7 +9,7 @@ import dev.refundfence.app.support.DeskScene;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Metrics;
 import dev.refundfence.app.support.SharedStack;
-import java.time.Duration;
+import dev.refundfence.services.Waits;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +80,7 @@ class StandstillIT {
 
     // Until the dispatcher notices the pause, a new refund may skip the queue. Its claim then puts it there.
     private static void awaitAllQueued(DeskScene scene) {
-        await().atMost(Duration.ofSeconds(60))
+        Waits.await()
                 .until(() -> scene.sql()
                                 .sql(
                                         "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND lane = 'single' AND wake_at IS NULL")
