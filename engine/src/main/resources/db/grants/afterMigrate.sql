@@ -12,9 +12,9 @@ GRANT SELECT, INSERT, UPDATE ON `${schema}`.refund_attempts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.refund_transitions TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.metadata_index TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.payment_aliases TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, cancelled_lines, runner, runner_until,
+GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_lines, accepted_lines, runner, runner_until,
     totals, needs_approval, digest, approved_by, started_at, on_trial, changed_by, changed_at, ended_at,
-    unhandled_lines, check_retry_at, pays_repeats, source_line, recount_line, recount_unpaid, counted_failures, handled_at), DELETE ON `${schema}`.batches TO ${accounts};
+    unhandled_lines, check_retry_at, confirmed_warnings, source_line, needs_count, handled_until), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (verdict, code, message, waiting_at) ON `${schema}`.batch_verdicts TO ${accounts};

@@ -47,7 +47,7 @@ CREATE TABLE refund_jobs (
     named_by_provider_payment_id BOOLEAN      NOT NULL DEFAULT FALSE,
     -- The request was marked as one of many that can wait, so single refunds are sent first.
     bulk               BOOLEAN      NOT NULL DEFAULT FALSE,
-    -- The batch that the refund is a line of; null for a single refund.
+    -- The batch that requested the refund; null for a single refund. To the core it is only a requester's id and a label.
     batch_id           BIGINT       NULL,
     -- The digest of what is sent (Holds), if the refund came with its approval. Later approvals are in review_resolutions.
     approved_digest    CHAR(64)     NULL,
@@ -79,9 +79,6 @@ CREATE TABLE refund_jobs (
     -- When the dispatcher takes the refund next; null if the dispatcher has nothing to do for it.
     due_at             DATETIME(6) /* [jooq ignore start] */
         GENERATED ALWAYS AS (COALESCE(wake_at, lease_until, next_run_at)) STORED /* [jooq ignore stop] */,
-    -- Each batch has its own queue in the lane bulk. 0 in every other lane, so that a finished batch leaves no queue behind.
-    queue_batch_id     BIGINT /* [jooq ignore start] */
-        GENERATED ALWAYS AS (IF(lane = 'bulk', COALESCE(batch_id, 0), 0)) STORED /* [jooq ignore stop] */,
 
     -- What happened. A resend under the same provider key repeats sent_request byte for byte.
     first_sent_at      DATETIME(6)  NULL,
@@ -108,9 +105,13 @@ CREATE TABLE refund_jobs (
     -- the rules read such refunds as one sum, and not row by row.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
         NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
-    -- What a batch's progress counts: waits_for while the refund is open, and then its state. Null for a single refund.
-    batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (
-        IF(batch_id IS NULL, NULL, IF(closed_at IS NULL, waits_for, state))) STORED /* [jooq ignore stop] */,
+    -- Lets a batch count its refunds from an index alone (BatchRefunds). The core does not read it.
+    batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (CASE
+        WHEN batch_id IS NULL THEN NULL
+        WHEN state = 'cancelled' AND failure_code IS NULL THEN 'withdrawn'
+        WHEN closed_at IS NOT NULL THEN state
+        WHEN waits_for = 'provider' AND provider_refund_id IS NOT NULL THEN 'pending'
+        ELSE waits_for END) STORED /* [jooq ignore stop] */,
     content_since      DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_refund_jobs PRIMARY KEY (id),
     CONSTRAINT uk_refund_jobs_caller_operation_key UNIQUE (caller, operation_key),
@@ -133,8 +134,8 @@ CREATE TABLE refund_jobs (
 
 -- The refunds of all providers in one state, such as those in review.
 CREATE INDEX ix_refund_jobs_state ON refund_jobs (state, created_at);
--- The dispatcher's queues: one for each lane, caller and batch of an account.
-CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, caller, queue_batch_id, due_at);
+-- The dispatcher's queues: one for each lane and caller of an account.
+CREATE INDEX ix_refund_jobs_queue ON refund_jobs (provider, provider_account, lane, caller, due_at);
 -- A batch's refunds in searches, and its progress.
 CREATE INDEX ix_refund_jobs_batch_created ON refund_jobs (batch_id, created_at);
 CREATE INDEX ix_refund_jobs_batch ON refund_jobs (batch_id, batch_status, closed_at);
@@ -414,11 +415,9 @@ CREATE TABLE batches (
     source_line     INT          NULL,
 
     -- How many lines are stored, how many are checked, and how many come before the first that still waits to become a refund.
-    -- cancelled_lines is set to line_count once a cancel has closed the unsent refunds.
     line_count      INT          NOT NULL DEFAULT 0,
     checked_lines   INT          NOT NULL DEFAULT 0,
     accepted_lines  INT          NOT NULL DEFAULT 0,
-    cancelled_lines INT          NOT NULL DEFAULT 0,
     -- The instance that last advanced the batch, and the end of its lease. This only avoids duplicate work: a step commits
     -- only if its cursor is unchanged. A lease that ended long ago, while work is left, shows that the batch is stuck.
     runner          CHAR(36)     NULL,
@@ -433,19 +432,16 @@ CREATE TABLE batches (
     -- The operator who approved the batch; null before the start, and if its caller has started it.
     approved_by     VARCHAR(128) NULL,
     started_at      DATETIME(6)  NULL,
-    -- False if the batch was started with the choice to skip the lines that look repeated.
-    pays_repeats    BOOLEAN      NOT NULL DEFAULT TRUE,
+    -- The warnings that the start has confirmed (LineWarning), separated by commas.
+    confirmed_warnings VARCHAR(128) NOT NULL DEFAULT '',
     -- A batch starts on trial: its first ten refunds are sent, and it pauses if six of them fail for one cause.
     on_trial        BOOLEAN      NOT NULL DEFAULT TRUE,
 
-    -- How many lines are left unpaid (UnpaidLines). Reset to 0 when they are checked again or marked as handled.
+    -- How many lines are left unpaid (UnpaidLines), and whether that number may still change, so that it is counted again.
     unhandled_lines INT          NOT NULL DEFAULT 0,
-    handled_at      DATETIME(6)  NULL,
-    -- While unhandled_lines is being recounted: the last line that was examined, and the count so far.
-    recount_line    INT          NULL,
-    recount_unpaid  INT          NOT NULL DEFAULT 0,
-    -- How many of the batch's refunds had failed or were cancelled at the last count. Null while lines still wait.
-    counted_failures INT         NULL,
+    needs_count     BOOLEAN      NOT NULL DEFAULT FALSE,
+    -- Operators have dealt with the lines that were unpaid by this time; null if they have not.
+    handled_until   DATETIME(6)  NULL,
 
     created_at      DATETIME(6)  NOT NULL,
     -- The last change of state; during the upload, the last stored chunk.
@@ -467,7 +463,7 @@ CREATE INDEX ix_batches_open ON batches (ended_at, state);
 CREATE INDEX ix_batches_caller ON batches (caller, id);
 CREATE INDEX ix_batches_content ON batches (content_since);
 CREATE INDEX ix_batches_unhandled ON batches (unhandled_lines);
-CREATE INDEX ix_batches_recount ON batches (recount_line);
+CREATE INDEX ix_batches_count ON batches (needs_count);
 
 -- A line as it was uploaded. line counts from 1 without gaps; file_line is the number that a spreadsheet shows.
 -- Only the lines of an upload that did not become a batch are deleted.
@@ -483,20 +479,29 @@ CREATE TABLE batch_lines (
     request       MEDIUMTEXT   NULL,
     error_code    VARCHAR(32)  NULL,
     error_message VARCHAR(500) NULL,
+    -- Copies of two cells, by which support finds the line. They are compared without case, and erased with the cells.
+    order_number  VARCHAR(128) /* [jooq ignore start] */ COLLATE utf8mb4_general_ci /* [jooq ignore stop] */ NULL,
+    customer      VARCHAR(254) /* [jooq ignore start] */ COLLATE utf8mb4_general_ci /* [jooq ignore stop] */ NULL,
     content_since DATETIME(6)  NULL DEFAULT (UTC_TIMESTAMP(6)),
     CONSTRAINT pk_batch_lines PRIMARY KEY (batch_id, line)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
-CREATE INDEX ix_batch_lines_key ON batch_lines (batch_id, operation_key, fingerprint, line);
+CREATE INDEX ix_batch_lines_key ON batch_lines (operation_key, batch_id, fingerprint, line);
+CREATE INDEX ix_batch_lines_order_number ON batch_lines (order_number);
+CREATE INDEX ix_batch_lines_customer ON batch_lines (customer);
 CREATE INDEX ix_batch_lines_content ON batch_lines (content_since);
 
 -- The result of checking a line. The line can still be rejected when it becomes a refund, but its payment and amount never change.
 CREATE TABLE batch_verdicts (
     batch_id            BIGINT       NOT NULL,
     line                INT          NOT NULL,
-    verdict             VARCHAR(16)  NOT NULL,
+    verdict             VARCHAR(24)  NOT NULL,
     code                VARCHAR(32)  NULL,
     message             VARCHAR(500) NULL,
+    -- What the start must confirm for the line to be paid (LineWarning), separated by commas.
+    warnings            VARCHAR(128) NOT NULL DEFAULT '',
+    -- The line's operation key, or its successor if that key was used up (SuccessorKeys). Null if the check did not get that far.
+    refund_key          VARCHAR(128) NULL,
     -- The payment as it is registered, or will be; null if the check did not get that far.
     -- captured_minor is null unless this line registers the payment, or raises its captured amount.
     payment_id          VARCHAR(128) NULL,
@@ -518,6 +523,8 @@ CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, lin
 -- A batch's lines for one payment, by the provider's id.
 CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (batch_id, provider_payment_id);
 CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
+-- A refund's line.
+CREATE INDEX ix_batch_verdicts_refund_key ON batch_verdicts (refund_key, batch_id);
 -- A payment's lines in all batches.
 CREATE INDEX ix_batch_verdicts_payment ON batch_verdicts (payment_id, batch_id);
 

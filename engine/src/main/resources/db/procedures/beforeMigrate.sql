@@ -33,4 +33,5 @@ CREATE PROCEDURE IF NOT EXISTS erase_batches(row_id BIGINT)
     UPDATE batches SET note = NULL, content_since = NULL WHERE id = row_id;
 
 CREATE PROCEDURE IF NOT EXISTS erase_batch_lines(row_batch_id BIGINT, row_line INT)
-    UPDATE batch_lines SET cells = '[]', request = NULL, content_since = NULL WHERE batch_id = row_batch_id AND line = row_line;
+    UPDATE batch_lines SET cells = '[]', request = NULL, order_number = NULL, customer = NULL, content_since = NULL
+    WHERE batch_id = row_batch_id AND line = row_line;

@@ -1,7 +1,7 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.AcceptAnswer;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Accepts or cancels a refund for a caller that comes through Temporal, if its signature is valid. Thread-safe. */
-public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requests, Cancellations cancellations) {
+public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requests, Withdrawals withdrawals) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignedRequestHandler.class);
 
@@ -53,7 +53,7 @@ public record SignedRequestHandler(RequestVerifier verifier, RefundRequests requ
         AcceptAnswer.Refused refusal =
                 verifier.verify(key.caller(), keyOnlyRequest.signature(), signer -> signer.signCancel(key));
         if (refusal == null) {
-            return cancellations.cancel(key);
+            return withdrawals.cancel(key);
         }
         LOG.warn("{}: refund {} is not cancelled", refusal.code().word(), key);
         return new CancelAnswer.SignatureInvalid();

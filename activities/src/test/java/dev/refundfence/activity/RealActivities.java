@@ -1,13 +1,13 @@
 package dev.refundfence.activity;
 
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.calls.Worker;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.PermitBalances;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import java.util.Map;
@@ -27,7 +27,7 @@ final class RealActivities {
                         StoreFixture.intake(transactions, StoreFixture::contract),
                         new Payments(transactions),
                         new Registrations(transactions, new Providers(Map.of()))),
-                new Cancellations(transactions));
+                new Withdrawals(transactions));
         return new RefundActivitiesImpl(
                 callerSteps,
                 worker.claims,

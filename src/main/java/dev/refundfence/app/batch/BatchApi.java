@@ -12,7 +12,7 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
-import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.Created;
 import dev.refundfence.http.ProblemCode;
@@ -22,6 +22,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
@@ -77,8 +78,8 @@ public final class BatchApi {
                 page.size() < size ? null : "" + page.getLast().line());
     }
 
-    public BatchResponse start(Caller caller, String id, String digest, @Nullable Boolean payRepeats) {
-        return toResponse(batches.start(parseId(id), Actor.caller(caller), digest, Boolean.TRUE.equals(payRepeats)));
+    public BatchResponse start(Caller caller, String id, String digest, Set<LineWarning> confirmed) {
+        return toResponse(batches.start(parseId(id), Actor.caller(caller), digest, confirmed));
     }
 
     public BatchResponse checkAgain(Caller caller, String id) {
@@ -128,9 +129,7 @@ public final class BatchApi {
         return BatchResponse.of(
                 batch,
                 batch.digest() == null ? null : BatchPreview.of(reports.preview(batch.id())),
-                BatchProgress.of(
-                        progress,
-                        batch.state() == BatchState.CANCELLED ? reports.countMayStillBePaid(batch.id()) : null));
+                BatchProgress.of(progress, reports.countOpenRefunds(batch.id())));
     }
 
     private static ProblemCode problemCode(Batches.RefusalReason reason) {

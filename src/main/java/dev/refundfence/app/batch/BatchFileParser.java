@@ -311,7 +311,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 parsePayment(row, paymentId),
                 reason,
                 metadata,
-                parseProviderFields(row));
+                parseProviderFields(row),
+                BatchLine.ExportFacts.NONE);
     }
 
     /** The payment to register before it is refunded; null if the line's {@code provider*}, {@code seller} and {@code captured} cells are all empty. */

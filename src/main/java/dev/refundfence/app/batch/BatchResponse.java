@@ -4,11 +4,13 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,8 +58,9 @@ public record BatchResponse(
      * What a batch will pay.
      *
      * @param totals The payable lines, by provider and currency.
-     * @param verdicts How many lines are {@code ready}, {@code looks_repeated}, {@code known}, {@code duplicate}, {@code already_refunded},
-     *     {@code left_out} and {@code refused}. The first are paid, and the second if the start has {@code pay_repeats}.
+     * @param verdicts How many lines are {@code ready}, {@code needs_confirmation}, {@code known}, {@code duplicate},
+     *     {@code already_refunded}, {@code left_out}, {@code withdrawn} and {@code refused}. The first are paid, and the second if the start
+     *     confirms their warnings.
      * @param seconds The least time that sending takes at the providers' rate limits.
      * @param dailyLimitLeftMinor By currency, what the caller's batches could still refund today if this one started now. Batches may
      *     use nine tenths of the caller's daily limit. A negative amount means that so much of the batch would wait for the next day.
@@ -82,12 +85,10 @@ public record BatchResponse(
      *
      * @param provider The provider's name.
      * @param currency The currency.
-     * @param lines How many lines, with those that look repeated. A start without {@code pay_repeats} takes those out.
+     * @param lines How many lines, including those with warnings. The start takes out the lines whose warnings it does not confirm.
      * @param amountMinor The sum of their amounts, in minor units.
      * @param payments How many payments the checked lines are for.
-     * @param repeatedLines How many of the lines look repeated, and are paid only with {@code pay_repeats}.
-     * @param repeatedMinor Their part of the sum.
-     * @param repeatsInFile How many of those have the payment and amount of an earlier line.
+     * @param warnings The lines with warnings, with an entry for each combination of warnings.
      * @param paymentsWereRead Whether the provider was asked about each payment. If not, the preview knows only the refunds that were reported to us.
      * @param balanceCovers Whether our balance at the provider covered the sum when the lines were checked, if the provider shows balances.
      */
@@ -97,9 +98,7 @@ public record BatchResponse(
             int lines,
             long amountMinor,
             int payments,
-            int repeatedLines,
-            long repeatedMinor,
-            int repeatsInFile,
+            List<WarnedLines> warnings,
             boolean paymentsWereRead,
             @Nullable Boolean balanceCovers) {
         static BatchTotal of(BatchReports.Total total) {
@@ -111,33 +110,45 @@ public record BatchResponse(
                     total.lines(),
                     sum,
                     total.payments(),
-                    total.repeatedLines(),
-                    total.repeatedMinor(),
-                    total.repeatsInFile(),
+                    total.warned().stream().map(WarnedLines::of).toList(),
                     total.paymentsWereRead(),
                     balance == null ? null : balance >= sum);
         }
     }
 
     /**
+     * The lines that have exactly these warnings.
+     *
+     * @param warnings The warnings that the start must confirm for these lines to be paid.
+     * @param lines How many lines.
+     * @param amountMinor The sum of their amounts, in minor units.
+     */
+    public record WarnedLines(List<String> warnings, int lines, long amountMinor) {
+
+        static WarnedLines of(BatchReports.WarnedLines group) {
+            return new WarnedLines(words(group.warnings()), group.lines(), group.minor());
+        }
+    }
+
+    /**
      * How far a batch has come.
      *
-     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code refused} and {@code skipped}.
+     * @param outcomes How many lines are {@code paid}, {@code waiting}, {@code needs_person}, {@code failed}, {@code cancelled}, {@code withdrawn}, {@code refused} and {@code skipped}.
      * @param needsPerson How many lines wait for an operator's decision, by cause.
      * @param expectedEnd An estimate of when no line will be {@code waiting} any more, or of when the check ends. It is present only
      *     while lines are being checked or sent.
-     * @param mayStillBePaid At most this many lines may be paid in spite of the cancel, because their sends may have reached the provider.
-     *     It is present only for a cancelled batch.
+     * @param openRefunds How many lines are submitted and have not ended. After a pause or a cancel, at most these can still be paid.
      */
     public record BatchProgress(
             Map<String, Integer> outcomes,
             Map<String, Integer> needsPerson,
             @Nullable Instant expectedEnd,
-            @Nullable Integer mayStillBePaid) {
-        static BatchProgress of(BatchReports.Progress progress, @Nullable Integer mayStillBePaid) {
+            int openRefunds) {
+
+        static BatchProgress of(BatchReports.Progress progress, int openRefunds) {
             Map<String, Integer> causes = new LinkedHashMap<>();
             progress.needsPerson().forEach(group -> causes.put(group.cause(), group.lines()));
-            return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd(), mayStillBePaid);
+            return new BatchProgress(countsByName(progress.lines()), causes, progress.expectedEnd(), openRefunds);
         }
     }
 
@@ -168,8 +179,9 @@ public record BatchResponse(
      * @param amountMinor The refund's amount in minor units, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
      * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
+     * @param warnings What the start must confirm for the line to be paid, such as {@code may_be_paid}.
      * @param outcome What has become of it so far, such as {@code paid} or {@code waiting}.
-     * @param code Why it is refused, looks repeated, has failed or is in review.
+     * @param code Why it is refused, has failed or is in review.
      * @param detail A message for people that names the wrong column and how to fix it.
      */
     public record LineResponse(
@@ -179,6 +191,7 @@ public record BatchResponse(
             @Nullable Long amountMinor,
             @Nullable String currency,
             String verdict,
+            List<String> warnings,
             String outcome,
             @Nullable String code,
             @Nullable String detail) {
@@ -190,6 +203,7 @@ public record BatchResponse(
                     line.amount() == null ? null : line.amount().minor(),
                     line.amount() == null ? null : line.amount().currency(),
                     line.verdict().word(),
+                    words(line.warnings()),
                     line.outcome().word(),
                     line.code(),
                     line.message());
@@ -215,6 +229,10 @@ public record BatchResponse(
                 batch.endedAt(),
                 preview,
                 progress);
+    }
+
+    private static List<String> words(Set<LineWarning> warnings) {
+        return warnings.stream().sorted().map(LineWarning::word).toList();
     }
 
     private static Map<String, Integer> countsByName(Map<? extends LowerCaseEnum, Integer> counts) {

@@ -13,29 +13,48 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/** Runs the {@link BatchRunner} for uploaded files of refunds. Validation has its own thread, because it may wait for providers. */
+/** Runs the {@link BatchRunner} for uploaded files of refunds. Checks and counts have their own threads, because they may take long. */
 @Component
 final class BatchThreads implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(BatchThreads.class);
     private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
     private static final Duration BATCH_LEASE = Duration.ofSeconds(5);
+    private static final Duration COUNT_LIMIT = Duration.ofMinutes(30);
+
+    // Counting 100,000 lines takes seconds, so it may use only a twentieth of the time.
+    private static final int PAUSES_PER_COUNT = 19;
 
     private final BatchRunner runner;
     private final PollingTask checks;
     private final PollingTask runs;
+    private final PollingTask counts;
+    // Used only by the thread that counts.
+    private long nextCountAtNanos = System.nanoTime();
     private volatile boolean isRunning;
 
     BatchThreads(Transactions transactions, RefundIntake intake, BatchProviders providers, TaskWatch watch) {
         this.runner = new BatchRunner(transactions, intake, providers, BATCH_LEASE);
         this.checks = new PollingTask("batch-check", TaskWatch.USUAL_LIMIT, watch);
         this.runs = new PollingTask("batch-run", TaskWatch.USUAL_LIMIT, watch);
+        this.counts = new PollingTask("batch-count", COUNT_LIMIT, watch);
     }
 
     @Override
     public void start() {
         checks.start(IDLE_PAUSE, () -> tryStep(runner::checkUploadedBatches));
         runs.start(IDLE_PAUSE, () -> tryStep(runner::advanceStartedBatches));
+        counts.start(IDLE_PAUSE, this::countIfDue);
         isRunning = true;
+    }
+
+    private boolean countIfDue() {
+        long start = System.nanoTime();
+        if (start - nextCountAtNanos >= 0) {
+            tryStep(runner::countUnpaidLines);
+            long end = System.nanoTime();
+            nextCountAtNanos = end + PAUSES_PER_COUNT * (end - start);
+        }
+        return false;
     }
 
     /** Waits briefly for the threads. If a step is cut off by the shutdown, the next instance that takes its batch repeats it. */
@@ -43,8 +62,10 @@ final class BatchThreads implements SmartLifecycle {
     public void stop() {
         checks.stop();
         runs.stop();
+        counts.stop();
         checks.awaitEnd(BATCH_LEASE);
         runs.awaitEnd(BATCH_LEASE);
+        counts.awaitEnd(BATCH_LEASE);
         isRunning = false;
     }
 

@@ -7,6 +7,7 @@ import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.ExportMapping;
 import dev.refundfence.core.Caller;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.CsvBody;
 import dev.refundfence.http.RequestReader;
@@ -18,6 +19,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import java.io.IOException;
 import java.security.Principal;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.http.ResponseEntity;
@@ -46,10 +49,10 @@ class BatchesController {
      * The request to start paying a batch.
      *
      * @param digest The {@code digest} that came with the batch's preview. It confirms that you have seen what will be paid.
-     * @param payRepeats True confirms that the lines with the verdict {@code looks_repeated} are owed too. Otherwise the batch starts without
-     *     them, and they stay in the operators' inbox.
+     * @param confirm The warnings of the preview that you confirm, such as {@code may_be_paid}. A line is paid only if all of its warnings
+     *     are confirmed. The other lines with warnings go to the operators' inbox.
      */
-    record StartBody(String digest, @Nullable Boolean payRepeats) {}
+    record StartBody(String digest, @Nullable Set<LineWarning> confirm) {}
 
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
@@ -95,7 +98,7 @@ class BatchesController {
     /**
      * Lists the checked lines of a batch.
      *
-     * @param verdict Only lines with this verdict, such as {@code refused} or {@code looks_repeated}.
+     * @param verdict Only lines with this verdict, such as {@code refused} or {@code needs_confirmation}.
      */
     @GetMapping("/{id}/lines")
     @Operation(operationId = "listBatchLines", summary = "List a batch's lines, for example the refused ones")
@@ -111,7 +114,7 @@ class BatchesController {
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
     BatchResponse start(Principal caller, @PathVariable String id, @RequestBody StartBody body) {
-        return api.start(toCaller(caller), id, body.digest(), body.payRepeats());
+        return api.start(toCaller(caller), id, body.digest(), Objects.requireNonNullElse(body.confirm(), Set.of()));
     }
 
     /**

@@ -6,8 +6,8 @@ import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.report.QueuePositions;
 import dev.refundfence.engine.report.RefundDetails;
@@ -75,7 +75,7 @@ class RefundsController {
     private static final String WAIT_APPLIED = "wait=N, if the request was allowed to wait for up to N seconds";
 
     private final RefundRequests requests;
-    private final Cancellations cancellations;
+    private final Withdrawals withdrawals;
     private final RefundQueries refunds;
     private final RefundSearch search;
     private final QueuePositions queuePositions;
@@ -83,13 +83,13 @@ class RefundsController {
 
     RefundsController(
             RefundRequests requests,
-            Cancellations cancellations,
+            Withdrawals withdrawals,
             RefundQueries refunds,
             RefundSearch search,
             QueuePositions queuePositions,
             WaitingRequests waiting) {
         this.requests = requests;
-        this.cancellations = cancellations;
+        this.withdrawals = withdrawals;
         this.refunds = refunds;
         this.search = search;
         this.queuePositions = queuePositions;
@@ -270,7 +270,7 @@ class RefundsController {
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that cannot have been paid")
     CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
-        return switch (cancellations.cancel(key)) {
+        return switch (withdrawals.cancel(key)) {
             case CancelAnswer.Cancelled cancelled ->
                 new CancelResponse(operationKey, RefundState.CANCELLED.word(), loadResponse(key, false));
             case CancelAnswer.CancelledBeforeRequest tombstone ->

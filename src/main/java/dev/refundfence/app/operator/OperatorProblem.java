@@ -74,11 +74,6 @@ public enum OperatorProblem implements ProblemCode {
      * about it, or decide {@code already_paid} or {@code both_owed} first.
      */
     MAY_BE_PAID(409, "May be paid"),
-    /**
-     * The refund's batch is cancelled. Confirm the refund as succeeded if the provider has paid it, and otherwise end it with
-     * {@code confirm_nothing_moved}.
-     */
-    CANCEL_REQUESTED(409, "Cancel requested"),
     /** The payment is disputed. A refund by bank transfer must wait until the dispute is decided. */
     PAYMENT_DISPUTED(409, "Payment disputed"),
     /**

@@ -12,6 +12,7 @@ import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.EventOutbox;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
@@ -30,7 +31,6 @@ import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.AloneLimits;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -86,7 +86,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     Payments.class,
     Registrations.class,
     RefundRequests.class,
-    Cancellations.class,
+    Withdrawals.class,
     Batches.class,
     BatchUploads.class,
     BatchReports.class,

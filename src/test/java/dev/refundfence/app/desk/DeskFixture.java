@@ -13,6 +13,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.calls.Providers;
@@ -21,7 +22,6 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
@@ -130,7 +130,7 @@ public final class DeskFixture implements AutoCloseable {
         beans.registerBean(Batches.class, () -> new Batches(transactions, StoreFixture.STAFF));
         beans.registerBean(Registrations.class, () -> registrations);
         beans.registerBean(DailyLimits.class, () -> new DailyLimits(Map.of("shop", Map.of("EUR", DAILY_LIMIT))));
-        beans.registerBean(Cancellations.class, () -> store.cancels);
+        beans.registerBean(Withdrawals.class, () -> new Withdrawals(store.transactions));
         beans.registerBean(Payments.class, () -> store.payments);
         beans.registerBean(QueuePositions.class, () -> new QueuePositions(transactions, StoreFixture::contract));
         beans.registerBean(

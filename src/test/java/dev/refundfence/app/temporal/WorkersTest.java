@@ -7,6 +7,7 @@ import dev.refundfence.activity.RequestVerifier;
 import dev.refundfence.activity.SignedRequestHandler;
 import dev.refundfence.app.metrics.RefundScene;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
@@ -18,7 +19,6 @@ import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.inbox.EvidenceInbox;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.provider.ledger.LedgerContract;
@@ -155,7 +155,7 @@ class WorkersTest {
                                 StoreFixture.intake(transactions, provider -> LedgerContract.DEFAULT),
                                 new Payments(transactions),
                                 new Registrations(transactions, new Providers(Map.of()))),
-                        new Cancellations(transactions)),
+                        new Withdrawals(transactions)),
                 claims,
                 scene.admissions,
                 scene.balances,

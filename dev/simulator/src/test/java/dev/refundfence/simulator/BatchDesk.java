@@ -10,11 +10,13 @@ import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The product's batches, as callers and operators reach them; see {@link Product}. */
 final class BatchDesk {
@@ -97,7 +99,8 @@ final class BatchDesk {
     boolean start(Batch batch, boolean payRepeats) {
         product.tick();
         Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
-        return batches.start(batch.id(), actor, batch.digest(), payRepeats) instanceof Batches.Answer.Done;
+        return batches.start(batch.id(), actor, batch.digest(), payRepeats ? Set.of(LineWarning.values()) : Set.of())
+                instanceof Batches.Answer.Done;
     }
 
     /** An operator ends any pause that does not end by itself at midnight. */

@@ -251,7 +251,7 @@ final class BatchFiles {
     }
 
     private boolean isWarnedAndPaid(FileLine line) {
-        return line.shown.verdict() == LineVerdict.LOOKS_REPEATED
+        return line.shown.verdict() == LineVerdict.NEEDS_CONFIRMATION
                 && (!isOwed(line.item) || truth.gone(payout -> payout.item == line.item) > 0);
     }
 

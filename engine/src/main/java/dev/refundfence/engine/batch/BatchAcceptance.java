@@ -6,11 +6,10 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
-import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
@@ -22,29 +21,23 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.engine.types.Lane;
-import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.TransactionResult;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.jooq.Condition;
 import org.jooq.DSLContext;
-import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the checked lines of a started batch into refunds, each shortly before its send. For example, at a provider that allows ten
- * refunds a second, only thirty of a file's 100,000 lines are queued at any time. A cancel then leaves all other keys unused. If money has left
+ * refunds a second, only forty of a file's 100,000 lines are in flight at any time. A cancel then leaves all other keys unused. If money has left
  * the payment since the check, the gate decides whether the refund is a possible duplicate.
  *
  * <p>A line waits for its provider in {@code batch_verdicts.waiting_at}. One transaction clears that column and stores the line's refund,
@@ -54,18 +47,14 @@ import org.jspecify.annotations.Nullable;
  */
 record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderAccess providers, BatchesRecord batch) {
 
-    // The queue must outlast the runner's pause of half a second, the dispatcher's burst, and a step of each other
-    // batch.
-    private static final double SECONDS_QUEUED = 3;
-    private static final int MIN_LINES_QUEUED = 10;
-    private static final int MAX_LINES_QUEUED = 1_000;
-    // Without a limit, ten payments that can never be read would stop all other lines for a day.
-    private static final int MINUTES_OF_ROOM_FOR_RETRIES = 10;
+    // The refunds in flight must outlast the runner's pause of half a second, a step of each other batch, and the
+    // provider's response time. They can still be paid after a pause, so they should be few.
+    private static final double SECONDS_IN_FLIGHT = 4;
+    private static final int MIN_IN_FLIGHT = 10;
+    private static final int MAX_IN_FLIGHT = 1_000;
     private static final int LINES_PER_STEP = 50;
     private static final String PAYMENT_CORRECTED_MESSAGE =
             "payment_id: its registration was corrected after the batch's check; upload the line again";
-    private static final String REPEAT_UNCONFIRMED_MESSAGE =
-            "the line looks repeated, and the batch was started without such lines; if it is owed, check the batch again and confirm it";
 
     private enum LineStep {
         DONE,
@@ -104,15 +93,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         for (String provider : providerNames()) {
             int window = window(provider);
             next.addAll(transactions.read(sql -> {
-                List<CheckedLine> lines = CheckedLine.readWaiting(sql, batch.getId(), provider, most);
-                return lines.isEmpty()
-                        ? lines
-                        : lines.subList(
-                                0,
-                                Math.clamp(
-                                        window - countDue(sql, lines.getFirst()) - countUnableToReach(sql, provider),
-                                        0,
-                                        lines.size()));
+                int inFlight = sql.fetchCount(
+                        BatchRefunds.BY_STATUS,
+                        BatchRefunds.isInFlight(batch.getId()),
+                        REFUND_JOBS.PROVIDER.eq(provider));
+                return CheckedLine.readWaiting(sql, batch.getId(), provider, Math.clamp(window - inFlight, 0, most));
             }));
         }
         return next.stream()
@@ -132,47 +117,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         return batch.getPause() == BatchPauseReason.DAILY_LIMIT ? Math.min(most, 1) : most;
     }
 
-    /** How many of the batch's refunds may be due at this provider. */
+    /** How many of the batch's refunds may be in flight at this provider. While it is paused or unreachable, none makes room. */
     private int window(String provider) {
         double secondsPerRefund = providers.secondsPerRefundNow(provider);
         return secondsPerRefund == 0
-                ? MIN_LINES_QUEUED
-                : Math.clamp(Math.round(SECONDS_QUEUED / secondsPerRefund), MIN_LINES_QUEUED, MAX_LINES_QUEUED);
-    }
-
-    /** Counts the batch's queue for this line's account. Refunds that are held, in review or pending take no room. */
-    private int countDue(DSLContext sql, CheckedLine line) {
-        return sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_queue"),
-                REFUND_JOBS.PROVIDER.eq(line.checked().getProvider()),
-                REFUND_JOBS.PROVIDER_ACCOUNT.eq(line.checked().getProviderAccount()),
-                REFUND_JOBS.LANE.eq(Lane.BULK),
-                REFUND_JOBS.CALLER.eq(batch.getCaller()),
-                REFUND_JOBS.QUEUE_BATCH_ID.eq(batch.getId()),
-                REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW));
-    }
-
-    /**
-     * Counts the batch's refunds outside that queue whose sends wait to reach the provider. For example, Stripe answers every read of a
-     * payment with 502. If each failed read made room for another line, the outage would use up the keys of the whole file.
-     */
-    private int countUnableToReach(DSLContext sql, String provider) {
-        return sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                REFUND_JOBS.BATCH_ID.eq(batch.getId()),
-                waitsToReachProvider(DatabaseClock.NOW),
-                REFUND_JOBS.PROVIDER.eq(provider),
-                REFUND_JOBS.LANE.ne(Lane.BULK).or(REFUND_JOBS.DUE_AT.gt(DatabaseClock.NOW)));
-    }
-
-    /** Selects the refunds that take room at that time because their sends, or the reads before those, do not reach the provider. */
-    static Condition waitsToReachProvider(Field<Instant> at) {
-        return DSL.and(
-                REFUND_JOBS.BATCH_STATUS.eq(StopReason.UNREACHABLE.word()),
-                REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND),
-                DSL.condition(
-                        "{0} > {1} - INTERVAL {2} MINUTE",
-                        REFUND_JOBS.WAITING_SINCE, at, DSL.inline(MINUTES_OF_ROOM_FOR_RETRIES)));
+                ? MIN_IN_FLIGHT
+                : Math.clamp(Math.round(SECONDS_IN_FLIGHT / secondsPerRefund), MIN_IN_FLIGHT, MAX_IN_FLIGHT);
     }
 
     private LineStep accept(CheckedLine line) {
@@ -187,9 +137,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
 
-            if (isUnconfirmedRepeat(sql, line)) {
-                line.storeRefused(sql, LineResult.REPEAT_UNCONFIRMED, REPEAT_UNCONFIRMED_MESSAGE);
-            } else if (isPaymentCorrected(sql, line)) {
+            if (isPaymentCorrected(sql, line)) {
                 line.storeRefused(sql, RefusalCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
             } else if (!storeRefundOrRefusal(sql, line, registration)) {
                 return TransactionResult.rollBack(LineStep.OVER_DAILY_LIMIT);
@@ -199,11 +147,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             }
             return TransactionResult.commit(LineStep.DONE);
         });
-    }
-
-    /** False if the line's key is taken, because the line then pays nothing. */
-    private boolean isUnconfirmedRepeat(DSLContext sql, CheckedLine line) {
-        return line.verdict() == LineVerdict.LOOKS_REPEATED && !batch.getPaysRepeats() && findRefund(sql, line) == null;
     }
 
     /** Locks the line's payment, and compares its registration with what the check saw. False if the line's key is taken. */
@@ -218,7 +161,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     }
 
     private @Nullable RefundJobsRecord findRefund(DSLContext sql, CheckedLine line) {
-        String key = Objects.requireNonNull(line.key());
+        String key = Objects.requireNonNull(line.refundKey());
         return Jobs.findAll(sql, batch.getCaller(), List.of(key)).get(key);
     }
 
@@ -229,7 +172,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     private boolean storeRefundOrRefusal(DSLContext sql, CheckedLine line, @Nullable RegisterAnswer registration) {
         var requester = new Requester.Batch(batch.getId(), batch.getUploadedBy(), batch.getApprovedBy() != null);
 
-        switch (intake.acceptBatchLine(sql, toRefundRequest(line), requester, confirmedMinor(sql, line.checked()))) {
+        switch (intake.acceptPreviewed(sql, toRefundRequest(line), requester, confirmedMinor(sql, line.checked()))) {
             case AcceptAnswer.Accepted accepted -> {}
             // The key had a tombstone, so the line has become a cancelled refund of this batch.
             case AcceptAnswer.AlreadyAccepted own
@@ -276,10 +219,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     /** Locks the batch's row; null if the batch was paused, resumed or cancelled since this step began. */
     private @Nullable BatchesRecord lockIfUnchanged(DSLContext sql) {
         BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-        return row.getChangedAt().equals(batch.getChangedAt())
-                        && row.getCancelledLines().equals(batch.getCancelledLines())
-                ? row
-                : null;
+        return row.getChangedAt().equals(batch.getChangedAt()) && row.getState() == batch.getState() ? row : null;
     }
 
     private void pauseForDailyLimit() {
@@ -323,7 +263,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         BatchLine.Request asked = BatchRows.parseJson(line.uploaded().getRequest(), BatchLine.Request.class);
         BatchVerdictsRecord checked = line.checked();
         return new ValidRefundRequest(
-                new RefundKey(new Caller(batch.getCaller()), asked.key()),
+                new RefundKey(new Caller(batch.getCaller()), new OperationKey(checked.getRefundKey())),
                 checked.getPaymentId(),
                 line.amount(),
                 asked.extras(),

@@ -5,8 +5,8 @@ import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.CheckedPayments.ProjectedPayment;
@@ -15,10 +15,10 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.AllThatIsLeft;
+import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Inserts;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.CaughtUp;
 import dev.refundfence.engine.intake.PaymentPreviews;
@@ -34,6 +34,7 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest.ProviderRef;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -41,6 +42,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,7 +86,7 @@ final class BatchCheck {
     private final Map<List<String>, BatchReports.Total> totals = new LinkedHashMap<>();
     // Lines with the same operation key but different values are variants. This has the first line number of each.
     private Map<String, List<Integer>> variantStartLinesByKey = Map.of();
-    private Map<String, RefundJobsRecord> existingRefundsByKey = Map.of();
+    private Map<String, SuccessorKeys.Latest> latestByKey = Map.of();
     private final Set<String> paymentsComparedWithProvider = new HashSet<>();
     private boolean needsApproval;
 
@@ -102,12 +105,13 @@ final class BatchCheck {
 
     /** Returns whether any verdict was stored; false, for example, while the next line needs a provider that does not answer. */
     boolean checkChunk() {
-        List<BatchLinesRecord> lines = transactions.read(this::readChunkAndLoadKeys);
+        List<BatchLinesRecord> lines = transactions.read(this::readChunkAndLoadVariants);
         Map<Integer, BatchLine.Request> requests = lines.stream()
                 .filter(line -> line.getRequest() != null)
                 .collect(Collectors.toMap(
                         BatchLinesRecord::getLine,
                         line -> BatchRows.parseJson(line.getRequest(), BatchLine.Request.class)));
+        latestByKey = findLatestKeys(requests.values());
         payments.load(
                 requests.values().stream().map(BatchLine.Request::paymentId).toList(),
                 requests.values().stream()
@@ -129,6 +133,8 @@ final class BatchCheck {
             var verdict = new BatchVerdictsRecord();
             verdict.setBatchId(line.getBatchId());
             verdict.setLine(line.getLine());
+            verdict.setWarnings("");
+            verdict.setRefundKey(request == null ? null : latest(request).key());
             try {
                 checkLine(line, request, asked == null ? null : shown, verdict);
             } catch (RefusedException refused) {
@@ -153,6 +159,27 @@ final class BatchCheck {
         return !verdicts.isEmpty() && storeVerdicts(verdicts);
     }
 
+    /** A key is used up if its refund has ended unpaid. For a line that asks for all, it also is if it has paid a stated amount. */
+    private Map<String, SuccessorKeys.Latest> findLatestKeys(Collection<BatchLine.Request> requests) {
+        Map<String, Boolean> asksForAllByKey = requests.stream()
+                .collect(Collectors.toMap(
+                        request -> request.key().value(),
+                        request -> request.amountMinor() == null,
+                        Boolean::logicalAnd));
+        return transactions.read(sql -> SuccessorKeys.findLatest(
+                sql,
+                batch.getCaller(),
+                asksForAllByKey.keySet(),
+                (key, refund) -> SuccessorKeys.hasEndedUnpaid(refund)
+                        || (asksForAllByKey.getOrDefault(key, false)
+                                && refund.getState() == RefundState.SUCCEEDED
+                                && !PaymentTables.asksForAll(refund))));
+    }
+
+    private SuccessorKeys.Latest latest(BatchLine.Request request) {
+        return Objects.requireNonNull(latestByKey.get(request.key().value()));
+    }
+
     /**
      * By line number, the payment to ask the provider for. A line that can pay nothing is left out, unless only the provider can tell which
      * payment it names. So is a line whose payment an earlier line of this chunk brings.
@@ -171,7 +198,8 @@ final class BatchCheck {
                     request.payment() == null ? null : request.payment().providerRef();
             boolean namesKnownPayment = known != null
                     && (named == null || named.providerPaymentId().equals(known.row.getProviderPaymentId()));
-            if (namesKnownPayment && existingRefundsByKey.containsKey(line.getOperationKey())) {
+            if (latest(request).isWithdrawn()
+                    || (namesKnownPayment && latest(request).refund() != null)) {
                 continue;
             }
             if (named != null) {
@@ -230,7 +258,7 @@ final class BatchCheck {
     }
 
     /** While the check waits for a payment, the chunk is only that line. */
-    private List<BatchLinesRecord> readChunkAndLoadKeys(DSLContext sql) {
+    private List<BatchLinesRecord> readChunkAndLoadVariants(DSLContext sql) {
         List<BatchLinesRecord> lines = sql.selectFrom(BATCH_LINES.forceIndex("PRIMARY"))
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.LINE.gt(batch.getCheckedLines()))
                 .orderBy(BATCH_LINES.LINE)
@@ -245,7 +273,7 @@ final class BatchCheck {
                 .where(BATCH_LINES.BATCH_ID.eq(batch.getId()), BATCH_LINES.OPERATION_KEY.in(keys))
                 .groupBy(BATCH_LINES.BATCH_ID, BATCH_LINES.OPERATION_KEY, BATCH_LINES.FINGERPRINT)
                 .fetchGroups(BATCH_LINES.OPERATION_KEY, first);
-        existingRefundsByKey = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
+
         return lines;
     }
 
@@ -261,6 +289,9 @@ final class BatchCheck {
             verdict.setMessage(line.getErrorMessage());
         } else if (request == null) {
             CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
+        } else if (latest(request).isWithdrawn()) {
+            verdict.setVerdict(LineVerdict.WITHDRAWN);
+            verdict.setPaymentId(request.paymentId());
         } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.markRefused(
                     verdict,
@@ -287,7 +318,7 @@ final class BatchCheck {
             verdict.setCapturedMinor(brought.captured().minor());
             payment = new ProjectedPayment(PaymentTables.newRow(brought), null);
         }
-        if (payment == null || existingRefundsByKey.containsKey(request.key().value())) {
+        if (payment == null || latest(request).refund() != null) {
             return payment;
         }
         if (PaymentTables.toPayment(payment.row).isMovedAway()) {
@@ -346,7 +377,7 @@ final class BatchCheck {
         verdict.setSeller(row.getSeller());
         verdict.setCurrency(Objects.requireNonNullElse(line.currency(), row.getCurrency()));
 
-        RefundJobsRecord stored = existingRefundsByKey.get(line.key().value());
+        RefundJobsRecord stored = latest(line).refund();
         Long amountMinor = line.amountMinor();
         boolean isSettledByKey = stored != null && (amountMinor != null || PaymentTables.asksForAll(stored));
         if (!isSettledByKey && payment.isWhollyRefunded()) {
@@ -375,17 +406,11 @@ final class BatchCheck {
         }
         verdict.setAmountMinor(amountMinor);
         var amount = new Money(amountMinor, verdict.getCurrency());
-        var key = stored == null ? new RefundKey(caller, line.key()) : Jobs.key(stored);
+        var key = new RefundKey(caller, new OperationKey(latest(line).key()));
         var request = new ValidRefundRequest(
                 key, row.getPaymentId(), amount, line.extras(), null, line.amountMinor() == null, null);
         if (stored == null) {
-            checkNewRefund(request, payment, verdict);
-        } else if (SuccessorKeys.hasEndedUnpaid(stored)) {
-            CheckedLine.markRefused(
-                    verdict,
-                    LineResult.KEY_ENDED_UNPAID,
-                    "operation_key: its refund is " + stored.getState().word()
-                            + "; if it is still owed, check this batch again, which gives the line a successor key");
+            checkNewRefund(line, request, payment, verdict);
         } else if (RefundIntake.isRepeatOf(stored, request)) {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
@@ -415,16 +440,9 @@ final class BatchCheck {
         return left;
     }
 
-    private void checkNewRefund(ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
-        // Example: the tickets are being refunded, and a file for the parking of the same orders comes. Each line
-        // would be external money that the other's batch has not seen, and could send it to review.
-        if (payments.awaitsLineOfStartedBatch(payment)) {
-            CheckedLine.markRefused(
-                    verdict,
-                    RefusalCode.BALANCE_UNDECIDED.word(),
-                    "payment_id: another batch is about to refund this payment; upload the line again when that batch has ended");
-            return;
-        }
+    private void checkNewRefund(
+            BatchLine.Request line, ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
+
         if (payment.books != null
                 && OccasionKeys.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
             CheckedLine.markRefused(
@@ -434,7 +452,7 @@ final class BatchCheck {
                             + " if more is owed, name another occasion");
             return;
         }
-        AcceptAnswer.Refused refused = intake.previewLineRefusal(request, payment.row, payment.earlierLinesMinor);
+        AcceptAnswer.Refused refused = intake.previewRefusal(request, payment.row, payment.earlierLinesMinor);
         if (refused != null) {
             CheckedLine.markRefused(verdict, refused.code().word(), refused.message());
             return;
@@ -448,18 +466,46 @@ final class BatchCheck {
                     verdict, RefusalCode.AMOUNT_INVALID.word(), "amount: the file's sum is too large; split the file");
             return;
         }
-        boolean isAll = request.all();
-        Repeat repeat = payments.findRepeat(payment, minor, isAll);
-        boolean repeatsEarlierLine = !isAll && payments.hasEarlierLine(verdict.getPaymentId(), minor);
-        totals.put(group, total.plusLine(minor, payment.earlierLinesMinor == 0, repeat != null, repeatsEarlierLine));
-        verdict.setVerdict(repeat == null ? LineVerdict.READY : LineVerdict.LOOKS_REPEATED);
-        verdict.setCode(LowerCaseEnum.wordOrNull(repeat));
-        verdict.setMessage(repeat == null ? null : repeat.message);
-        verdict.setSeenMinor(isAll || repeat == Repeat.MAY_BE_PAID ? payments.externalMinor(payment) : null);
-        payments.noteLine(verdict.getPaymentId(), minor, verdict.getVerdict());
+        Set<LineWarning> warnings = findWarnings(line, minor, payment);
+        totals.put(group, total.plusLine(minor, payment.earlierLinesMinor == 0, warnings));
+        verdict.setVerdict(warnings.isEmpty() ? LineVerdict.READY : LineVerdict.NEEDS_CONFIRMATION);
+        verdict.setWarnings(LineWarning.join(warnings));
+        verdict.setSeenMinor(
+                request.all() || warnings.contains(LineWarning.MAY_BE_PAID) ? payments.externalMinor(payment) : null);
+        payments.noteLine(verdict.getPaymentId(), minor, warnings);
         payment.earlierLinesMinor += minor;
         payments.put(payment);
         needsApproval = needsApproval || intake.needsApproval(payment.row, payment.earlierLinesMinor);
+    }
+
+    private Set<LineWarning> findWarnings(BatchLine.Request line, long minor, ProjectedPayment payment) {
+        Set<LineWarning> warnings = EnumSet.noneOf(LineWarning.class);
+        String paymentId = payment.row.getPaymentId();
+        BatchLine.ExportFacts export = line.export();
+        if (line.amountMinor() == null) {
+            // Example: lines of 30.00 and "all" ask for 100.00. Without the first, the other 70.00 are not all.
+            warnings.addAll(payments.warningsOfEarlierLines(paymentId));
+            if (export.shownMinor() != null && minor > export.shownMinor()) {
+                warnings.add(LineWarning.MORE_THAN_SHOWN);
+            }
+        } else {
+            // Only for a stated amount, because "all" has subtracted the money that has left.
+            if (DuplicateRule.isPossibleDuplicate(
+                    payments.externalMinor(payment), minor, transactions.duplicateThresholdPercent())) {
+                warnings.add(LineWarning.MAY_BE_PAID);
+            }
+            if (!export.hasItem() && payments.hasEarlierLine(paymentId, minor)) {
+                warnings.add(LineWarning.REPEATS_LINE);
+            }
+        }
+        if (export.showsRefund()) {
+            warnings.add(LineWarning.REFUNDED_IN_FILE);
+        }
+        // A line that was cancelled with its batch is no different from those that the batch never submitted.
+        if (latest(line).usedUp().stream().anyMatch(refund -> !BatchRefunds.wasCancelledWithBatch(refund))) {
+            warnings.add(LineWarning.KEY_USED);
+        }
+        return warnings;
     }
 
     private boolean storeVerdicts(List<BatchVerdictsRecord> verdicts) {

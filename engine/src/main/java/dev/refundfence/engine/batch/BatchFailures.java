@@ -87,7 +87,7 @@ record BatchFailures(DSLContext sql, BatchesRecord batch) {
                         DSL.count(),
                         DSL.count().filterWhere(REFUND_JOBS.CREATED_AT.ge(resumedAt)),
                         DSL.max(REFUND_JOBS.CREATED_AT))
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .from(BatchRefunds.BY_STATUS)
                 .where(REFUND_JOBS.BATCH_ID.eq(batch.getId()), HAS_FAILED)
                 .groupBy(cause)
                 .fetch(Records.mapping(Failures::new));

@@ -13,7 +13,13 @@ public sealed interface BatchLine {
     /** Begins the name of a column that holds a provider field, such as {@code provider_fields.reverse_transfer}. */
     String PROVIDER_FIELD_PREFIX = "provider_fields.";
 
-    /** The value of a cell in such a column: a boolean for true or false, which a spreadsheet writes in capitals, and otherwise a text. */
+    /** The optional column with the shop's order number. Support can search for it. */
+    String ORDER_NUMBER_COLUMN = "order_number";
+
+    /** The optional column with the customer's name or email address. Support can search for it until it is erased. */
+    String CUSTOMER_COLUMN = "customer";
+
+    /** The value of a cell in a provider field's column: a boolean for true or false, which a spreadsheet writes in capitals, and otherwise a text. */
     static Object providerFieldValue(String cell) {
         return cell.matches("(?i)true|false") ? Boolean.valueOf(cell) : cell;
     }
@@ -50,6 +56,18 @@ public sealed interface BatchLine {
             implements BatchLine {}
 
     /**
+     * What an export says about a line beyond its request. It only decides the line's {@link LineWarning}s.
+     *
+     * @param hasItem whether the line names an item of its payment, such as a ticket's number
+     * @param shownMinor the amount that the file shows for the payment, in minor units of the payment's currency; null if it shows none
+     * @param showsRefund whether another row says that the payment was refunded or charged back
+     */
+    record ExportFacts(boolean hasItem, @Nullable Long shownMinor, boolean showsRefund) {
+
+        public static final ExportFacts NONE = new ExportFacts(false, null, false);
+    }
+
+    /**
      * The refund that a line asks for.
      *
      * @param paymentId the caller's id of the payment; the provider's id if the line gives only that
@@ -68,13 +86,15 @@ public sealed interface BatchLine {
             @Nullable ValidPaymentRequest payment,
             @Nullable String reason,
             Map<String, String> metadata,
-            Map<String, Object> providerFields) {
+            Map<String, Object> providerFields,
+            ExportFacts export) {
+
         public Request {
             metadata = Map.copyOf(metadata);
             providerFields = ProviderFields.copyOf(providerFields);
         }
 
-        /** Without provider fields. */
+        /** Without provider fields or an export's facts. */
         public Request(
                 OperationKey key,
                 String paymentId,
@@ -83,15 +103,11 @@ public sealed interface BatchLine {
                 @Nullable ValidPaymentRequest payment,
                 @Nullable String reason,
                 Map<String, String> metadata) {
-            this(key, paymentId, amountMinor, currency, payment, reason, metadata, Map.of());
+            this(key, paymentId, amountMinor, currency, payment, reason, metadata, Map.of(), ExportFacts.NONE);
         }
 
         ValidRefundRequest.Extras extras() {
             return new ValidRefundRequest.Extras(reason, metadata, true, providerFields);
-        }
-
-        Request withKey(OperationKey other) {
-            return new Request(other, paymentId, amountMinor, currency, payment, reason, metadata, providerFields);
         }
     }
 }

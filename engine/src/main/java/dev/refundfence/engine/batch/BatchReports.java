@@ -8,16 +8,13 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,9 +23,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -47,27 +46,14 @@ import org.jspecify.annotations.Nullable;
 public record BatchReports(Transactions transactions, DailyLimits limits) {
     private static final int LINES_PER_PAGE = 1_000;
     private static final Duration PACE_WINDOW = Duration.ofMinutes(1);
-    private static final List<String> CLOSED_STATES = Stream.of(RefundState.values())
-            .filter(RefundState::isClosed)
-            .map(RefundState::word)
-            .toList();
-    /** The reviews that follow the provider's refusal of a send. After a cancel, their refunds are not sent again. */
-    private static final List<ReviewReason> REFUSED_SENDS = List.of(
-            ReviewReason.INSUFFICIENT_BALANCE,
-            ReviewReason.SELLER_BALANCE_LOW,
-            ReviewReason.REFUSAL_UNCLEAR,
-            ReviewReason.REVERSAL_REFUSED);
 
     /**
-     * The payable lines of one provider and currency, as they were checked. A start that does not confirm the lines that look repeated
-     * takes those out.
+     * The payable lines of one provider and currency. Once the batch has started, the lines with an unconfirmed warning are taken out.
      *
      * @param balanceMinor the merchant's balance at that provider when the check ended; null if the provider does not show that
-     * @param seconds how long sending these lines takes if they get the provider's whole rate limit
+     * @param secondsPerLine how long sending one line takes if the batch gets the provider's whole rate limit
      * @param payments how many payments the checked lines are for
-     * @param repeatedLines how many of {@code lines} look repeated, and are paid only if the start confirms them
-     * @param repeatedMinor their part of {@code amount}
-     * @param repeatsInFile how many of {@code repeatedLines} have the payment and amount of an earlier line
+     * @param warned those of {@code lines} that have warnings, with an entry for each combination
      * @param paymentsWereRead whether the check has asked the provider for each payment. If not, it knows only the refunds that we have heard of
      */
     public record Total(
@@ -75,60 +61,74 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
             int lines,
             Money amount,
             @Nullable Long balanceMinor,
-            double seconds,
+            double secondsPerLine,
             int payments,
-            int repeatedLines,
-            long repeatedMinor,
-            int repeatsInFile,
+            List<WarnedLines> warned,
             boolean paymentsWereRead) {
 
         static Total none(String provider, String currency) {
-            return new Total(provider, 0, new Money(0, currency), null, 0, 0, 0, 0, 0, false);
+            return new Total(provider, 0, new Money(0, currency), null, 0, 0, List.of(), false);
         }
 
-        Total plusLine(long minor, boolean isOfNewPayment, boolean looksRepeated, boolean repeatsEarlierLine) {
+        /** What is paid if the start confirms exactly these warnings. */
+        public Total confirming(Set<LineWarning> confirmed) {
+            Total total = this;
+            for (WarnedLines group : warned) {
+                if (!confirmed.containsAll(group.warnings())) {
+                    total = total.plus(group.negate(), 0);
+                }
+            }
+            return total;
+        }
+
+        /** All lines that have this warning, with or without others. */
+        public WarnedLines withWarning(LineWarning warning) {
+            return warned.stream()
+                    .filter(group -> group.warnings().contains(warning))
+                    .reduce(new WarnedLines(Set.of(warning), 0, 0), WarnedLines::plus);
+        }
+
+        Total plusLine(long minor, boolean isOfNewPayment, Set<LineWarning> warnings) {
+            return plus(new WarnedLines(warnings, 1, minor), isOfNewPayment ? 1 : 0);
+        }
+
+        /** Unchanged if the line is of another provider or currency. */
+        Total withoutLine(BatchVerdictsRecord line) {
+            return provider.equals(line.getProvider()) && amount.currency().equals(line.getCurrency())
+                    ? plus(new WarnedLines(LineWarning.split(line.getWarnings()), 1, line.getAmountMinor()).negate(), 0)
+                    : this;
+        }
+
+        private Total plus(WarnedLines more, int morePayments) {
+            Map<Set<LineWarning>, WarnedLines> groups = new LinkedHashMap<>();
+            warned.forEach(group -> groups.put(group.warnings(), group));
+            groups.merge(more.warnings(), more, WarnedLines::plus);
+            groups.values().removeIf(group -> group.warnings().isEmpty() || group.lines() == 0);
             return new Total(
                     provider,
-                    lines + 1,
-                    new Money(amount.minor() + minor, amount.currency()),
+                    lines + more.lines(),
+                    new Money(amount.minor() + more.minor(), amount.currency()),
                     balanceMinor,
-                    seconds,
-                    payments + (isOfNewPayment ? 1 : 0),
-                    repeatedLines + (looksRepeated ? 1 : 0),
-                    repeatedMinor + (looksRepeated ? minor : 0),
-                    repeatsInFile + (repeatsEarlierLine ? 1 : 0),
+                    secondsPerLine,
+                    payments + morePayments,
+                    List.copyOf(groups.values()),
                     paymentsWereRead);
         }
 
         Total withProviderFacts(@Nullable Long balance, double secondsPerRefund, boolean wereRead) {
-            return new Total(
-                    provider,
-                    lines,
-                    amount,
-                    balance,
-                    lines * secondsPerRefund,
-                    payments,
-                    repeatedLines,
-                    repeatedMinor,
-                    repeatsInFile,
-                    wereRead);
+            return new Total(provider, lines, amount, balance, secondsPerRefund, payments, warned, wereRead);
+        }
+    }
+
+    /** A number of lines with these warnings, and their sum in minor units. */
+    public record WarnedLines(Set<LineWarning> warnings, int lines, long minor) {
+
+        private WarnedLines plus(WarnedLines more) {
+            return new WarnedLines(warnings, lines + more.lines, minor + more.minor);
         }
 
-        /** What is paid if the lines that look repeated are not confirmed. */
-        public Total withoutRepeats() {
-            int left = lines - repeatedLines;
-            var sum = new Money(amount.minor() - repeatedMinor, amount.currency());
-            return new Total(
-                    provider,
-                    left,
-                    sum,
-                    balanceMinor,
-                    seconds * left / Math.max(1, lines),
-                    payments,
-                    0,
-                    0,
-                    0,
-                    paymentsWereRead);
+        private WarnedLines negate() {
+            return new WarnedLines(warnings, -lines, -minor);
         }
     }
 
@@ -198,7 +198,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         Map<LineResult.Outcome, Integer> lines = new EnumMap<>(LineResult.Outcome.class);
         Stream.of(LineResult.Outcome.values()).forEach(outcome -> lines.put(outcome, 0));
         List<CauseCount> groups = sql.select(REFUND_JOBS.BATCH_STATUS, DSL.count())
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
+                .from(BatchRefunds.BY_STATUS)
                 .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
                 .groupBy(REFUND_JOBS.BATCH_STATUS)
                 .fetch(Records.mapping(CauseCount::new));
@@ -235,9 +235,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         Instant now = DatabaseClock.read(sql);
         Instant since = Collections.max(List.of(row.getChangedAt(), now.minus(PACE_WINDOW)));
         int ended = sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                isClosedRefundOf(row.getId()),
-                REFUND_JOBS.CLOSED_AT.gt(since));
+                BatchRefunds.BY_STATUS, BatchRefunds.isClosed(row.getId()), REFUND_JOBS.CLOSED_AT.gt(since));
         int payable = BatchRows.countPayableLines(row);
         Duration timePerRefund = ended > BatchFailures.TRIAL_LINES
                 ? Duration.between(since, now).dividedBy(ended)
@@ -265,8 +263,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                             Long.class, DSL.val(start, REFUND_JOBS.CLOSED_AT), DSL.inline(micros))
                     .as("step");
             sql.select(REFUND_JOBS.BATCH_STATUS, step, DSL.count())
-                    .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
-                    .where(isClosedRefundOf(id))
+                    .from(BatchRefunds.BY_STATUS)
+                    .where(BatchRefunds.isClosed(id))
                     .groupBy(REFUND_JOBS.BATCH_STATUS, step)
                     .forEach(group -> {
                         LineResult.Outcome outcome = LineResult.Outcome.of(group.value1());
@@ -286,15 +284,11 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /**
-     * The batches that have background work left, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing, a
-     * thread has died, or a provider does not answer. A batch that waits for a person or for its refunds is not stuck.
+     * The batches that have lines to check or submit, but that no {@link BatchRunner} has advanced after {@code since}: a step keeps failing,
+     * a thread has died, or a provider does not answer the check. A batch that waits for a person or for its refunds is not stuck.
      */
     public static List<Long> stuckBatchIds(DSLContext sql, Instant since) {
-        List<Long> counting = sql.select(BATCHES.ID)
-                .from(BATCHES.forceIndex("ix_batches_recount"))
-                .where(BATCHES.RECOUNT_LINE.isNotNull(), BATCHES.RUNNER_UNTIL.lt(since))
-                .fetch(BATCHES.ID);
-        Stream<Long> open = sql
+        return sql
                 .selectFrom(BATCHES.forceIndex("ix_batches_open"))
                 .where(BATCHES.ENDED_AT.isNull(), BATCHES.CHANGED_AT.lt(since))
                 .and(BATCHES.STATE.in(BatchState.CHECKING, BatchState.RUNNING, BatchState.CANCELLED))
@@ -302,41 +296,26 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                 .fetch()
                 .stream()
                 .filter(row -> !waitsForItsRefunds(sql, row, since))
-                .map(BatchesRecord::getId);
-        return Stream.concat(open, counting.stream()).distinct().toList();
+                .map(BatchesRecord::getId)
+                .toList();
     }
 
     private static boolean waitsForItsRefunds(DSLContext sql, BatchesRecord row, Instant since) {
-        Condition awaited = isOpenRefundOf(row.getId());
-        if (BatchRows.hasLinesToAcceptOrCancel(row)) {
-            if (row.getState() != BatchState.RUNNING) {
-                return false;
-            }
-            if (row.getOnTrial() && new BatchFailures(sql, row).awaitsAnswers(since)) {
-                return true;
-            }
-            // Further lines wait only for refunds that are queued, being sent, or cannot reach the provider.
-            awaited = awaited.and(DSL.or(
-                    REFUND_JOBS.LANE.eq(Lane.BULK).and(REFUND_JOBS.DUE_AT.le(DatabaseClock.NOW)),
-                    REFUND_JOBS.LANE.eq(Lane.ADMITTED),
-                    BatchAcceptance.waitsToReachProvider(DSL.val(since, REFUND_JOBS.CREATED_AT)),
-                    REFUND_JOBS.STATE.eq(RefundState.RUNNING)));
+        if (row.getOnTrial() && new BatchFailures(sql, row).awaitsAnswers(since)) {
+            return true;
         }
+        long id = row.getId();
+        Condition awaited = BatchRows.hasLinesToSubmit(row) ? BatchRefunds.isInFlight(id) : BatchRefunds.isOpen(id);
         return sql.fetchExists(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                awaited.or(isClosedRefundOf(row.getId()).and(REFUND_JOBS.CLOSED_AT.gt(since))));
+                BatchRefunds.BY_STATUS, awaited.or(BatchRefunds.isClosed(id).and(REFUND_JOBS.CLOSED_AT.gt(since))));
     }
 
     /**
-     * How many lines a cancel cannot stop, and are not paid yet: their sends may have reached the provider, which has not said how they
-     * ended. An upper bound. Reads each of the batch's open refunds.
+     * How many lines are submitted and have not ended. A pause stops none of them. A cancel stops those that cannot have been paid, and
+     * this then counts the others.
      */
-    public int countMayStillBePaid(long id) {
-        return transactions.read(sql -> sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                isOpenRefundOf(id),
-                REFUND_JOBS.FIRST_SENT_AT.isNotNull(),
-                REFUND_JOBS.REVIEW_REASON.isNull().or(REFUND_JOBS.REVIEW_REASON.notIn(REFUSED_SENDS))));
+    public int countOpenRefunds(long id) {
+        return transactions.read(sql -> sql.fetchCount(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(id)));
     }
 
     /** By currency, the sum of the payable lines for this provider that have not become refunds yet. Reads each of those lines. */
@@ -344,10 +323,6 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
         return transactions.read(sql -> sql.select(DSL.sum(BATCH_VERDICTS.AMOUNT_MINOR), BATCH_VERDICTS.CURRENCY)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_waiting"))
                 .where(BATCH_VERDICTS.BATCH_ID.eq(id), BATCH_VERDICTS.WAITING_AT.eq(provider))
-                .and(
-                        fetchBatchRow(sql, id).getPaysRepeats()
-                                ? DSL.noCondition()
-                                : BATCH_VERDICTS.VERDICT.eq(LineVerdict.READY))
                 .groupBy(BATCH_VERDICTS.CURRENCY)
                 .orderBy(BATCH_VERDICTS.CURRENCY)
                 .fetch(sum -> new Money(sum.value1().longValueExact(), sum.value2())));
@@ -369,35 +344,36 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
      * @param afterLine the {@link LineResult#line} of the previous page's last line; 0 for the first page
      */
     public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
-        return transactions.read(sql -> {
-            BatchesRecord batch = fetchBatchRow(sql, id);
-            List<CheckedLine> lines = CheckedLine.readPage(sql, id, verdict, afterLine, limit);
-            List<String> keys = lines.stream()
-                    .flatMap(line -> Stream.ofNullable(line.key()))
-                    .toList();
-            Map<String, RefundJobsRecord> refunds = Jobs.findAll(sql, batch.getCaller(), keys);
-            Map<String, RefundJobsRecord> latest = SuccessorKeys.followSuccessors(sql, batch.getCaller(), refunds);
-            return lines.stream()
-                    .map(line -> switch (line.verdict()) {
-                        case REFUSED, ALREADY_REFUNDED, LEFT_OUT -> toLineResult(batch, line, null, null);
-                        case KNOWN, DUPLICATE ->
-                            toLineResult(batch, line, latest.get(line.key()), latest.get(line.key()));
-                        case READY, LOOKS_REPEATED ->
-                            toLineResult(batch, line, refunds.get(line.key()), latest.get(line.key()));
-                    })
-                    .toList();
-        });
+        return transactions.read(sql ->
+                toResults(sql, fetchBatchRow(sql, id), CheckedLine.readPage(sql, id, verdict, afterLine, limit)));
     }
 
-    /** {@code latest} is {@code refund}, or its successor if it has one. */
-    private static LineResult toLineResult(
-            BatchesRecord batch,
-            CheckedLine line,
-            @Nullable RefundJobsRecord refund,
-            @Nullable RefundJobsRecord latest) {
+    /** Adds what has become of these lines of the batch. */
+    static List<LineResult> toResults(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
+        Map<String, SuccessorKeys.Latest> latest =
+                SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
+        return lines.stream()
+                .map(line -> toResult(batch, line, latest.get(line.refundKey())))
+                .toList();
+    }
+
+    /** {@code latest} is null if the line has no valid key. */
+    private static LineResult toResult(BatchesRecord batch, CheckedLine line, SuccessorKeys.@Nullable Latest latest) {
         BatchVerdictsRecord checked = line.checked();
+        RefundJobsRecord refund = latest == null
+                ? null
+                : switch (line.verdict()) {
+                    case REFUSED, ALREADY_REFUNDED, LEFT_OUT, WITHDRAWN -> null;
+                    case KNOWN, DUPLICATE -> latest.lastRefund();
+                    case READY, NEEDS_CONFIRMATION ->
+                        latest.usedUp().isEmpty()
+                                ? latest.refund()
+                                : latest.usedUp().getFirst();
+                };
         LineResult.Outcome outcome;
-        if (!line.verdict().isPayable()) {
+        if (latest != null && latest.isWithdrawn()) {
+            outcome = LineResult.Outcome.WITHDRAWN;
+        } else if (!line.verdict().isPayable()) {
             outcome = outcomeOfUnpayable(line.verdict());
         } else if (refund != null && batch.getId().equals(refund.getBatchId())) {
             outcome = LineResult.Outcome.of(refund.getBatchStatus());
@@ -411,17 +387,22 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     ? LowerCaseEnum.wordOrNull(refund.getReviewReason())
                     : refund.getFailureCode();
         }
-        if (latest != null && line.verdict() != LineVerdict.DUPLICATE) {
-            message = explainRefund(line, latest);
+        if (outcome == LineResult.Outcome.WITHDRAWN) {
+            message = "operation_key: the caller or an operator has cancelled this key, so no file can pay it";
+        } else if (latest != null && refund != null && line.verdict() != LineVerdict.DUPLICATE) {
+            message = explainRefund(line, Objects.requireNonNull(latest.lastRefund()));
         }
         return new LineResult(
                 checked.getLine(),
                 line.uploaded().getFileLine(),
                 cellsOrKeyIfErased(batch, line),
-                line.key(),
+                line.refundKey(),
                 checked.getPaymentId(),
+                line.uploaded().getOrderNumber(),
+                line.uploaded().getCustomer(),
                 checked.getAmountMinor() == null ? null : line.amount(),
                 line.verdict(),
+                LineWarning.split(checked.getWarnings()),
                 outcome,
                 code,
                 message,
@@ -430,12 +411,12 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     private static @Nullable String explainRefund(CheckedLine line, RefundJobsRecord latest) {
-        if (SuccessorKeys.hasEndedUnpaid(latest)) {
+        if (latest.getState() == RefundState.FAILED || latest.getState() == RefundState.CANCELLED) {
             return "operation_key: its refund is " + latest.getState().word()
                     + "; if it is still owed, check the batch again";
         }
         if (!latest.getOperationKey().equals(line.key())) {
-            return "operation_key: its refund ended unpaid, and was asked for again as " + latest.getOperationKey();
+            return "operation_key: the key was used up, so the line was requested as " + latest.getOperationKey();
         }
         return line.verdict() == LineVerdict.KNOWN
                 ? "operation_key: it was asked for before, and is not paid again"
@@ -453,21 +434,15 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     private static LineResult.Outcome outcomeOfUnpayable(LineVerdict unpayable) {
-        return unpayable == LineVerdict.REFUSED ? LineResult.Outcome.REFUSED : LineResult.Outcome.SKIPPED;
+        return switch (unpayable) {
+            case REFUSED -> LineResult.Outcome.REFUSED;
+            case WITHDRAWN -> LineResult.Outcome.WITHDRAWN;
+            default -> LineResult.Outcome.SKIPPED;
+        };
     }
 
     private static LineResult.Outcome outcomeOfUnaccepted(BatchesRecord row) {
-        return row.getCancelledLines().equals(row.getLineCount())
-                ? LineResult.Outcome.CANCELLED
-                : LineResult.Outcome.WAITING;
-    }
-
-    static Condition isOpenRefundOf(long id) {
-        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.notIn(CLOSED_STATES));
-    }
-
-    private static Condition isClosedRefundOf(long id) {
-        return REFUND_JOBS.BATCH_ID.eq(id).and(REFUND_JOBS.BATCH_STATUS.in(CLOSED_STATES));
+        return row.getState() == BatchState.CANCELLED ? LineResult.Outcome.CANCELLED : LineResult.Outcome.WAITING;
     }
 
     static Map<LineVerdict, Integer> countByVerdict(DSLContext sql, long id) {
@@ -484,7 +459,8 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     // Refunds are sent to all providers in parallel, so the batch takes as long as its slowest provider.
     private static Duration minSendingTime(BatchesRecord row) {
         double seconds = BatchRows.totals(row).stream()
-                .collect(Collectors.toMap(Total::provider, Total::seconds, Double::sum))
+                .collect(
+                        Collectors.toMap(Total::provider, total -> total.lines() * total.secondsPerLine(), Double::sum))
                 .values()
                 .stream()
                 .reduce(0.0, Math::max);

@@ -27,19 +27,18 @@ final class BatchRows {
         return sql.selectFrom(BATCHES).where(BATCHES.ID.eq(id)).forUpdate().fetchOne();
     }
 
-    /** Whether the batch's refunds may be sent. A pause for the daily limit only keeps further lines from becoming refunds. */
-    static boolean maySend(BatchesRecord row) {
+    /** Whether the batch may submit lines. While the daily limit pauses it, it keeps trying its next line. */
+    static boolean maySubmit(BatchesRecord row) {
         return row.getState() == BatchState.RUNNING || row.getPause() == BatchPauseReason.DAILY_LIMIT;
     }
 
-    static boolean hasLinesToAcceptOrCancel(BatchesRecord row) {
-        int handledLines = row.getState() == BatchState.CANCELLED ? row.getCancelledLines() : row.getAcceptedLines();
-        return handledLines < row.getLineCount();
+    static boolean hasLinesToSubmit(BatchesRecord row) {
+        return row.getState() != BatchState.CANCELLED && row.getAcceptedLines() < row.getLineCount();
     }
 
     /** Whether all lines are checked, and none can become a refund any more unless somebody starts the batch. */
     static boolean mayBeCheckedAgain(BatchesRecord row) {
-        return row.getDigest() != null && (row.getState() == BatchState.CHECKED || !hasLinesToAcceptOrCancel(row));
+        return row.getDigest() != null && (row.getState() == BatchState.CHECKED || !hasLinesToSubmit(row));
     }
 
     static int countPayableLines(BatchesRecord row) {
@@ -67,7 +66,7 @@ final class BatchRows {
     static void changeToCancelled(DSLContext sql, BatchesRecord row, String actor, @Nullable String note) {
         row.setSha256(null);
         row.setOnTrial(false);
-        row.setCancelledLines(row.getStartedAt() == null ? row.getLineCount() : 0);
+
         changeState(sql, row, BatchState.CANCELLED, actor, note);
     }
 

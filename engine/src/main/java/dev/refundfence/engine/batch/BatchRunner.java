@@ -1,23 +1,19 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.CancelRule;
-import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchState;
-import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jooq.Condition;
@@ -33,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BatchRunner {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRunner.class);
-    private static final int CANCELS_PER_STEP = 300;
+
     private static final Duration PREVIEW_LIFETIME = Duration.ofDays(7);
     private static final Condition IS_EXPIRED_PREVIEW = BATCHES.STATE
             .eq(BatchState.CHECKED)
@@ -68,14 +64,14 @@ public final class BatchRunner {
                     case CHECKING ->
                         batch.getSourceLine() == null
                                 ? new BatchCheck(transactions, intake, providers, batch).checkChunk()
-                                : stepUnpaidLines(batch, UnpaidLines::copyChunk);
+                                : Rechecks.copyChunk(transactions, batch);
                     case CHECKED -> cancelExpiredPreview(batch.getId());
                     default -> new BatchUploads(transactions).deleteChunkIfAbandoned(batch.getId());
                 });
     }
 
     /**
-     * Its lines stay in the inbox if they waited for an approver, or were to be checked again. A caller hears of the cancel by the event {@code batch.finished}.
+     * Its lines go to the inbox if they waited for an approver. A caller hears of the cancel by the event {@code batch.finished}.
      */
     private boolean cancelExpiredPreview(long id) {
         return transactions.run(sql -> {
@@ -83,9 +79,7 @@ public final class BatchRunner {
             if (row.getState() != BatchState.CHECKED) {
                 return TransactionResult.rollBack(false);
             }
-            if (row.getNeedsApproval() || row.getSourceId() != null) {
-                new UnpaidLines(sql, row).beginCount();
-            }
+            row.setNeedsCount(row.getNeedsApproval() && row.getSourceId() == null);
             String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
             BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
@@ -93,21 +87,53 @@ public final class BatchRunner {
     }
 
     /**
-     * Gives each started batch a due state change, or accepts or cancels some lines, and counts some unpaid lines. Calls no provider. True if
-     * any batch made progress.
+     * Gives each started batch a due state change, submits some of its lines, or cancels some of its refunds. Calls no provider. True if any
+     * batch made progress.
      */
     public boolean advanceStartedBatches() {
-        boolean moved = stepEachBatch(
+        return stepEachBatch(
                 BATCHES.STATE.in(BatchState.RUNNING, BatchState.PAUSED, BatchState.CANCELLED),
                 this::advanceStartedBatch);
-        List<BatchesRecord> counting = transactions.read(
-                sql -> sql.fetch(BATCHES.forceIndex("ix_batches_recount"), BATCHES.RECOUNT_LINE.isNotNull()));
-        return stepEach(counting, batch -> stepUnpaidLines(batch, UnpaidLines::countChunk)) || moved;
     }
 
-    private boolean stepUnpaidLines(BatchesRecord batch, Predicate<UnpaidLines> step) {
-        return transactions.write(sql ->
-                step.test(new UnpaidLines(sql, Objects.requireNonNull(BatchRows.lock(sql, batch.getId())))));
+    /**
+     * Counts the {@link UnpaidLines} of each batch that submits no more lines, until it has neither those nor open refunds. Reads all lines of
+     * those batches, which takes seconds for 100,000. Returns whether any count has changed.
+     */
+    public boolean countUnpaidLines() {
+        List<BatchesRecord> counted = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_count"))
+                .where(BATCHES.NEEDS_COUNT.isTrue())
+                .orderBy(BATCHES.ID.desc())
+                .fetch());
+        return stepEach(counted, batch -> !BatchRows.hasLinesToSubmit(batch) && countUnpaidLines(batch));
+    }
+
+    private boolean countUnpaidLines(BatchesRecord batch) {
+        BatchesRecord recheck = transactions
+                .read(sql -> Optional.ofNullable(Rechecks.findLast(sql, batch)))
+                .orElse(null);
+        if (recheck != null && recheck.getSourceLine() != null) {
+            return false;
+        }
+        UnpaidLines.Count count = new UnpaidLines(transactions, batch).count();
+        // The lines come back if their new preview is cancelled.
+        boolean mayChange =
+                count.lines() > 0 || count.hasOpenRefund() || (recheck != null && recheck.getStartedAt() == null);
+        if (mayChange && count.lines() == batch.getUnhandledLines()) {
+            return false;
+        }
+        return transactions.write(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
+            BatchesRecord recheckNow = Rechecks.findLast(sql, row);
+            if (!Objects.equals(row.getHandledUntil(), batch.getHandledUntil())
+                    || !Objects.equals(recheckNow, recheck)) {
+                return false;
+            }
+            row.setUnhandledLines(count.lines());
+            row.setNeedsCount(mayChange);
+            row.update();
+            return true;
+        });
     }
 
     private boolean stepEachBatch(Condition which, Predicate<BatchesRecord> step) {
@@ -141,51 +167,21 @@ public final class BatchRunner {
         if (transactions.read(sql -> sql.fetchValue(RecoveryMode.IS_ON))) {
             return false;
         }
-        boolean changed = transactions.run(sql -> {
+        boolean hasNewState = transactions.run(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            boolean hasNewState = new BatchStateMonitor(sql, row).applyDueChange();
-            return new UnpaidLines(sql, row).beginCountIfDue() || hasNewState
+            return new BatchStateMonitor(sql, row).applyDueChange()
                     ? TransactionResult.commit(true)
                     : TransactionResult.rollBack(false);
         });
-        if (changed) {
+        if (hasNewState) {
             return true;
         }
-        if (!BatchRows.hasLinesToAcceptOrCancel(batch)) {
-            return false;
-        }
         if (batch.getState() == BatchState.CANCELLED) {
-            return cancelOpenRefunds(batch);
+            return BatchRefunds.cancel(transactions, batch.getId());
         }
-        return BatchRows.maySend(batch) && new BatchAcceptance(transactions, intake, providers, batch).step();
-    }
-
-    /**
-     * Cancels the batch's refunds that cannot have been paid, each under its payment's lock, so no worker can start to send it
-     * meanwhile. They are few, unless many are held or in review. Returns whether anything has changed.
-     */
-    private boolean cancelOpenRefunds(BatchesRecord batch) {
-        List<Long> candidates = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
-                .where(BatchReports.isOpenRefundOf(batch.getId()))
-                .and(DSL.or(
-                        REFUND_JOBS.FIRST_SENT_AT.isNull(),
-                        REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND),
-                        REFUND_JOBS.STATE.eq(RefundState.MANUAL_REVIEW)))
-                .fetch(REFUND_JOBS.ID));
-        int cancelled = 0;
-        for (long id : candidates) {
-            if (transactions.write(sql -> CancelRule.cancelWithBatch(LockedRefund.lock(sql, id)))
-                    && ++cancelled == CANCELS_PER_STEP) {
-                return true;
-            }
-        }
-        return transactions.write(sql -> sql.update(BATCHES)
-                        .set(BATCHES.CANCELLED_LINES, batch.getLineCount())
-                        .where(BATCHES.ID.eq(batch.getId()), BATCHES.CANCELLED_LINES.lt(batch.getLineCount()))
-                        .and(BATCHES.ACCEPTED_LINES.eq(batch.getAcceptedLines()))
-                        .execute())
-                == 1;
+        return BatchRows.hasLinesToSubmit(batch)
+                && BatchRows.maySubmit(batch)
+                && new BatchAcceptance(transactions, intake, providers, batch).step();
     }
 
     // Called only after a step has made progress, so that a runner whose steps fail does not keep others from trying.

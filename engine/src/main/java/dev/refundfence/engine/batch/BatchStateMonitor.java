@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.engine.books.outbox.OutboxWriter;
@@ -10,6 +11,7 @@ import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.WaitsFor;
 import java.time.Instant;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
@@ -41,25 +43,42 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
             return false;
         }
 
-        if (pause == BatchPauseReason.LOW_BALANCE
-                && LowBalances.providerLackingBalance(sql, row.getId(), Instant.EPOCH) == null) {
+        if (pause == BatchPauseReason.LOW_BALANCE && findProviderLackingBalance(Instant.EPOCH) == null) {
             BatchRows.changeState(sql, row, BatchState.RUNNING, Transitions.SYSTEM_ACTOR, null);
             return true;
         }
-        if (!BatchRows.maySend(row)) {
+        if (!BatchRows.maySubmit(row)) {
             return false;
         }
         // Count only the sends that were refused for a low balance after the batch's last state change. Older refusals
         // would pause a resumed batch at once.
-        String providerLackingBalance = LowBalances.providerLackingBalance(sql, row.getId(), row.getChangedAt());
+        String providerLackingBalance = findProviderLackingBalance(row.getChangedAt());
         return providerLackingBalance == null
                 ? judgeFailures()
                 : pause(BatchPauseReason.LOW_BALANCE, providerLackingBalance);
     }
 
+    /** A provider at which the merchant lacked the balance for one of the batch's refunds after {@code since}, with no top-up since. */
+    private @Nullable String findProviderLackingBalance(Instant since) {
+        return sql.select(REFUND_JOBS.PROVIDER)
+                .from(BatchRefunds.BY_STATUS)
+                .leftJoin(PROVIDER_CONTROLS)
+                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
+                .where(REFUND_JOBS.BATCH_ID.eq(row.getId()))
+                .and(REFUND_JOBS.BATCH_STATUS.in(
+                        LowBalances.MERCHANT_WAITS.stream().map(WaitsFor::word).toList()))
+                .and(REFUND_JOBS.WAITING_SINCE.gt(since))
+                .and(PROVIDER_CONTROLS
+                        .TOPPED_UP_AT
+                        .isNull()
+                        .or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
+                .limit(1)
+                .fetchOne(REFUND_JOBS.PROVIDER);
+    }
+
     /** Pauses the batch for its failures, or ends its trial. Once every line is accepted, a pause would save next to nothing. */
     private boolean judgeFailures() {
-        if (!BatchRows.hasLinesToAcceptOrCancel(row)) {
+        if (!BatchRows.hasLinesToSubmit(row)) {
             return false;
         }
         var failures = new BatchFailures(sql, row);
@@ -81,9 +100,8 @@ record BatchStateMonitor(DSLContext sql, BatchesRecord row) {
     }
 
     private boolean areAllLinesFinal() {
-        return !BatchRows.hasLinesToAcceptOrCancel(row)
-                && !sql.fetchExists(
-                        REFUND_JOBS.forceIndex("ix_refund_jobs_batch"), BatchReports.isOpenRefundOf(row.getId()));
+        return !BatchRows.hasLinesToSubmit(row)
+                && !sql.fetchExists(BatchRefunds.BY_STATUS, BatchRefunds.isOpen(row.getId()));
     }
 
     private void endAndPublishEvent() {

@@ -22,9 +22,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,8 @@ public record BatchUploads(Transactions transactions) {
 
     private static final int LINES_PER_CHUNK = 500;
     private static final int MAX_NAME_LENGTH = 200;
+    private static final int MAX_ORDER_NUMBER_LENGTH = 128;
+    private static final int MAX_CUSTOMER_LENGTH = 254;
     private static final Duration ABANDONED_AFTER = Duration.ofHours(1);
 
     /**
@@ -76,7 +80,7 @@ public record BatchUploads(Transactions transactions) {
         while (lines.hasNext()) {
             List<BatchLinesRecord> chunk = new ArrayList<>();
             while (chunk.size() < LINES_PER_CHUNK && lines.hasNext()) {
-                chunk.add(toLineRow(file.caller(), id, stored + chunk.size() + 1, lines.next()));
+                chunk.add(toLineRow(file, id, stored + chunk.size() + 1, lines.next()));
             }
             stored = appendLines(id, stored, chunk);
         }
@@ -94,9 +98,11 @@ public record BatchUploads(Transactions transactions) {
     private boolean makeWayForNewCheck(long id) {
         return transactions.write(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, id));
-            var unpaid = new UnpaidLines(sql, row);
-            boolean hasUnpaidLines =
-                    unpaid.hasRefusedLine() || Objects.requireNonNullElse(row.getCountedFailures(), 0) > 0;
+            Map<LineResult.Outcome, Integer> outcomes =
+                    BatchReports.progress(sql, row).lines();
+            boolean hasUnpaidLines = Stream.of(
+                            LineResult.Outcome.REFUSED, LineResult.Outcome.FAILED, LineResult.Outcome.CANCELLED)
+                    .anyMatch(outcome -> outcomes.getOrDefault(outcome, 0) > 0);
             boolean isEmptyPreview = row.getState() == BatchState.CHECKED && BatchRows.countPayableLines(row) == 0;
             if (!hasUnpaidLines || !(isEmptyPreview || row.getEndedAt() != null)) {
                 return false;
@@ -104,7 +110,7 @@ public record BatchUploads(Transactions transactions) {
 
             if (isEmptyPreview) {
                 BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
-                unpaid.returnToSource();
+
             } else {
                 row.setSha256(null);
                 row.update();
@@ -137,16 +143,19 @@ public record BatchUploads(Transactions transactions) {
         return row;
     }
 
-    private static BatchLinesRecord toLineRow(Caller caller, long id, int position, BatchLine line) {
+    private static BatchLinesRecord toLineRow(FileInfo file, long id, int position, BatchLine line) {
         var row = new BatchLinesRecord();
         row.setBatchId(id);
         row.setLine(position);
         row.setFileLine(line.number());
         row.setCells(BatchRows.toJson(line.cells()));
+        row.setOrderNumber(
+                Truncate.textOrNull(cell(file, line, BatchLine.ORDER_NUMBER_COLUMN), MAX_ORDER_NUMBER_LENGTH));
+        row.setCustomer(Truncate.textOrNull(cell(file, line, BatchLine.CUSTOMER_COLUMN), MAX_CUSTOMER_LENGTH));
         switch (line) {
             case BatchLine.Parsed parsed -> {
                 BatchLine.Request request = parsed.request();
-                if (request.payment() != null && !request.payment().caller().equals(caller)) {
+                if (request.payment() != null && !request.payment().caller().equals(file.caller())) {
                     throw new IllegalArgumentException("a line carries a payment of another caller");
                 }
                 row.setOperationKey(request.key().value());
@@ -167,6 +176,14 @@ public record BatchUploads(Transactions transactions) {
             }
         }
         return row;
+    }
+
+    /** Null if the cell is empty, or the file has no such column. */
+    private static @Nullable String cell(FileInfo file, BatchLine line, String column) {
+        int position = file.header().indexOf(column);
+        return position < 0 || line.cells().get(position).isEmpty()
+                ? null
+                : line.cells().get(position);
     }
 
     // Equal for two lines that say the same. Two lines of 45.00 under one key, with the seats A1 and A2 as their

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.LowerCaseEnum;
@@ -14,9 +15,11 @@ import dev.refundfence.engine.review.OperatorPermissions;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.sql.CommitUnknownException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -24,10 +27,13 @@ import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds batches, and carries out what people and callers decide about them. Each command is one write to the batch's row, however many
- * lines it has, and is idempotent, also after a {@link CommitUnknownException}. Thread-safe.
+ * Finds batches, and carries out what people and callers decide about them. Each command is
+ * idempotent, also after a {@link CommitUnknownException}. Thread-safe.
  */
 public record Batches(Transactions transactions, OperatorPermissions permissions) {
+    private static final String NOT_CONFIRMED_MESSAGE =
+            "the line has a warning that was not confirmed; if it is owed, check the batch again and confirm it";
+
     private static final Condition UPLOAD_IS_COMPLETE = BATCHES.STATE.ne(BatchState.UPLOADING);
 
     /** Who gives a command: an operator, or a caller if {@code operator} is null. A caller sees only its batches. */
@@ -119,9 +125,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
      * reviewer. A caller can start only a batch that needs no approval.
      *
      * @param digest the {@link Batch#digest} of the preview that the actor has seen
-     * @param payRepeats whether the actor confirms the lines that look repeated. If not, they are refused, and stay in the inbox
+     * @param confirmed the warnings that the actor confirms. A line with any other warning is refused, and goes to the inbox
      */
-    public Answer start(long id, Actor actor, String digest, boolean payRepeats) {
+    public Answer start(long id, Actor actor, String digest, Set<LineWarning> confirmed) {
         return runCommand(id, actor, (sql, row) -> {
             String operator = actor.operator();
             if (operator != null && !permissions.hasRole(operator, OperatorPermissions.Role.APPROVER)) {
@@ -138,12 +144,12 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                 return refuse(
                         RefusalReason.DIGEST_DIFFERS, "digest: it does not match this batch; read the preview again");
             }
-            List<BatchReports.Total> totals = BatchRows.totals(row);
-            boolean skipsRepeats = !payRepeats && totals.stream().anyMatch(total -> total.repeatedLines() > 0);
             if (row.getStartedAt() != null) {
-                return skipsRepeats || (payRepeats && !row.getPaysRepeats())
-                        ? refuse(RefusalReason.WRONG_STATE, "pay_repeats: the batch was started with the other choice")
-                        : null;
+                return LineWarning.join(confirmed).equals(row.getConfirmedWarnings())
+                        ? null
+                        : refuse(
+                                RefusalReason.WRONG_STATE,
+                                "confirm: the batch was already started with other confirmations");
             }
             if (operator == null && row.getNeedsApproval()) {
                 return refuse(
@@ -156,11 +162,8 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                         row.getUploadedBy()
                                 + " is no longer a reviewer; cancel the batch, and if it is right, have a reviewer upload it anew");
             }
-            if (skipsRepeats) {
-                row.setPaysRepeats(false);
-                row.setTotals(BatchRows.toJson(
-                        totals.stream().map(BatchReports.Total::withoutRepeats).toList()));
-            }
+            refuseUnconfirmedLines(sql, row, confirmed);
+            row.setNeedsCount(true);
             row.setApprovedBy(operator);
             row.setStartedAt(DatabaseClock.read(sql));
             row.setOnTrial(BatchRows.countPayableLines(row) > BatchFailures.TRIAL_LINES);
@@ -170,7 +173,29 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         });
     }
 
-    /** Pauses a started batch: no further send begins. Refunds that may have been sent already are still followed to their outcome. */
+    private static void refuseUnconfirmedLines(DSLContext sql, BatchesRecord row, Set<LineWarning> confirmed) {
+        List<BatchReports.Total> totals = BatchRows.totals(row);
+        List<String> unconfirmed = totals.stream()
+                .flatMap(total -> total.warned().stream())
+                .filter(lines -> !confirmed.containsAll(lines.warnings()))
+                .map(lines -> LineWarning.join(lines.warnings()))
+                .toList();
+        sql.update(BATCH_VERDICTS)
+                .set(BATCH_VERDICTS.VERDICT, LineVerdict.REFUSED)
+                .set(BATCH_VERDICTS.CODE, LineResult.NOT_CONFIRMED)
+                .set(BATCH_VERDICTS.MESSAGE, NOT_CONFIRMED_MESSAGE)
+                .setNull(BATCH_VERDICTS.WAITING_AT)
+                .where(
+                        BATCH_VERDICTS.BATCH_ID.eq(row.getId()),
+                        BATCH_VERDICTS.VERDICT.eq(LineVerdict.NEEDS_CONFIRMATION))
+                .and(BATCH_VERDICTS.WARNINGS.in(unconfirmed))
+                .execute();
+        row.setConfirmedWarnings(LineWarning.join(confirmed));
+        row.setTotals(BatchRows.toJson(
+                totals.stream().map(total -> total.confirming(confirmed)).toList()));
+    }
+
+    /** Pauses a started batch: it submits no further line. Its {@linkplain BatchReports#countOpenRefunds open refunds} can still be paid. */
     public Answer pause(long id, Actor actor) {
         return runCommandInAnyMode(id, actor, (sql, row) -> {
             if (!isRunningOrPaused(row)) {
@@ -211,22 +236,23 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /**
-     * Cancels every line whose send has not begun; before the approval, this rejects the batch. No such line is sent
-     * after this has returned, and {@link BatchRunner} closes their refunds in the background.
+     * Stops the batch for good; before the approval, this rejects it. No further line is submitted, and the refunds that cannot have been
+     * paid are cancelled. {@link BatchRunner} keeps trying to cancel the others until all have ended.
      */
     public Answer cancel(long id, Actor actor, @Nullable String reason) {
-        return runCommand(id, actor, (sql, row) -> switch (row.getState()) {
+        Answer answer = runCommand(id, actor, (sql, row) -> switch (row.getState()) {
             case UPLOADING, FINISHED -> wrongState(row, "cancelled");
             case CANCELLED -> null;
             case CHECKING, CHECKED, RUNNING, PAUSED -> {
                 BatchRows.changeToCancelled(sql, row, actor.name(), reason);
-                if (row.getStartedAt() == null) {
-                    new UnpaidLines(sql, row).returnToSource();
-                }
                 auditIfByOperator(sql, row, actor.operator(), OperatorActions.Kind.CANCEL_BATCH, reason);
                 yield null;
             }
         });
+        if (answer instanceof Answer.Done) {
+            BatchRefunds.cancel(transactions, id);
+        }
+        return answer;
     }
 
     /**
@@ -248,68 +274,39 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                         RefusalReason.WRONG_STATE,
                         "lines of the batch still wait for their check or their turn; check it again when none does");
             }
-            BatchesRecord earlier = findLastRecheck(sql, row);
-            if (earlier != null && earlier.getState() != BatchState.CANCELLED && row.getUnhandledLines() == 0) {
+            BatchesRecord earlier = Rechecks.findLast(sql, row);
+            if (earlier != null && row.getUnhandledLines() == 0) {
                 return new Answer.Done(Batch.of(earlier));
             }
 
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.CHECK_BATCH_AGAIN, null);
-            return new Answer.Done(Batch.of(insertRecheck(sql, row, actor)));
+            return new Answer.Done(Batch.of(Rechecks.insert(sql, row, actor)));
         });
-    }
-
-    private static @Nullable BatchesRecord findLastRecheck(DSLContext sql, BatchesRecord source) {
-        return sql.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
-                .where(BATCHES.CALLER.eq(source.getCaller()), BATCHES.ID.gt(source.getId()))
-                .and(BATCHES.SOURCE_ID.eq(source.getId()))
-                .orderBy(BATCHES.ID.desc())
-                .limit(1)
-                .fetchOne();
-    }
-
-    /** The new batch takes over the file's hash, so that the same file leads to the new preview, and not to the old refusals. */
-    private static BatchesRecord insertRecheck(DSLContext sql, BatchesRecord source, Actor actor) {
-        Batch old = Batch.of(source);
-        // Lines that no second operator has approved keep their author, who must not approve them.
-        String uploader = old.uploadedBy() != null && old.approvedBy() == null ? old.uploadedBy() : actor.operator();
-        BatchesRecord row = BatchUploads.newRow(
-                sql, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
-        row.setState(BatchState.CHECKING);
-        row.setSha256(source.getSha256());
-        row.setSourceId(source.getId());
-        row.setSourceLine(0);
-
-        new UnpaidLines(sql, source).leaveInbox();
-        source.setSha256(null);
-        if (source.getState() == BatchState.CHECKED) {
-            BatchRows.changeToCancelled(sql, source, actor.name(), "its lines are checked again in a new batch");
-        } else {
-            source.update();
-        }
-        row.insert();
-        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
     }
 
     /**
      * Records that an operator has dealt with the lines that the batch has left unpaid. For example, Bob approves 300 tickets, and
-     * one is refunded in the dashboard before its turn. The batch stays in the inbox until somebody has looked at that line.
+     * one is refunded in the dashboard before its turn. The batch stays in the inbox until somebody has looked at that line. Counts the
+     * lines again, which takes seconds for a batch of 100,000.
      *
-     * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If that number has changed since, nothing changes
+     * @param seenLines the {@link Batch#unhandledLines} that the operator was shown. If that number has changed since, nothing is marked
      */
     public Answer markHandled(long id, String operator, int seenLines, String reason) {
+        UnpaidLines.Count count = transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(id), BATCHES.UNHANDLED_LINES.gt(0)))
+                .map(row -> new UnpaidLines(transactions, row).count())
+                .orElse(null);
         return runCommand(id, Actor.operator(operator), (sql, row) -> {
-            if (row.getUnhandledLines() == 0) {
+            if (count == null || row.getUnhandledLines() == 0) {
                 return null;
             }
-            if (row.getUnhandledLines() != seenLines) {
+            if (count.lines() != seenLines) {
+                row.setUnhandledLines(count.lines());
+                row.update();
                 return refuse(RefusalReason.WRONG_STATE, "the unpaid lines have changed meanwhile; look at them first");
             }
-            if (row.getRecountLine() != null || new UnpaidLines(sql, row).beginCountIfDue()) {
-                return refuse(
-                        RefusalReason.WRONG_STATE, "the unpaid lines are being counted anew; look again in a moment");
-            }
             row.setUnhandledLines(0);
-            row.setHandledAt(DatabaseClock.read(sql));
+            row.setHandledUntil(count.lastEndedAt());
             row.update();
             auditIfByOperator(sql, row, operator, OperatorActions.Kind.HANDLE_BATCH, reason);
             return null;
@@ -375,11 +372,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
         if (operator != null) {
             String detail = "batch " + row.getId() + " of " + row.getCaller() + ", " + row.getLineCount() + " lines"
                     + BatchRows.totals(row).stream()
-                            .map(total -> ", " + total.amount() + " at " + total.provider()
-                                    + (total.repeatedLines() == 0
-                                            ? ""
-                                            : " (" + total.repeatedLines() + " lines look repeated)"))
-                            .collect(Collectors.joining());
+                            .map(total -> ", " + total.amount() + " at " + total.provider())
+                            .collect(Collectors.joining())
+                    + (row.getConfirmedWarnings().isEmpty() ? "" : ", confirmed " + row.getConfirmedWarnings());
             OperatorActions.record(sql, new OperatorActions.Action(operator, kind, null, detail, reason));
         }
     }

@@ -10,6 +10,7 @@ import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.types.LineVerdict;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Records;
@@ -83,6 +84,18 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
     @Nullable
     String key() {
         return uploaded.getOperationKey();
+    }
+
+    /** The key of the line's refund: its own, or a successor of that. Null if the line has no valid operation key. */
+    @Nullable
+    String refundKey() {
+        return checked.getRefundKey() == null ? key() : checked.getRefundKey();
+    }
+
+    static List<String> refundKeys(List<CheckedLine> lines) {
+        return lines.stream()
+                .flatMap(line -> Stream.ofNullable(line.refundKey()))
+                .toList();
     }
 
     /** The payment that a checked line registers. Call it only if {@code checked} has a captured amount. */

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
@@ -12,14 +10,13 @@ import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.AllThatIsLeft;
-import dev.refundfence.engine.books.rules.DuplicateRule;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.engine.types.Requester;
 import java.math.BigDecimal;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +28,6 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Records;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -51,12 +47,9 @@ final class CheckedPayments implements KnownPayments {
     private final Set<String> loadedProviderIds = new HashSet<>();
     private final Map<String, ProjectedPayment> byPaymentId = new HashMap<>();
     private final Map<Payment.ProviderRef, ProjectedPayment> byProviderPayment = new HashMap<>();
-    private final Set<UnacceptedLine> linesOfOtherBatches = new HashSet<>();
-
-    private final Set<String> paymentsAwaitingStartedBatch = new HashSet<>();
 
     private final Set<UnacceptedLine> earlierLines = new HashSet<>();
-    private final Set<String> paymentsWithRepeatedLine = new HashSet<>();
+    private final Map<String, Set<LineWarning>> warningsByPayment = new HashMap<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -115,26 +108,6 @@ final class CheckedPayments implements KnownPayments {
         return byPaymentId.get(paymentId);
     }
 
-    /** Why a new line of the batch looks repeated; null if it does not. {@code isAll}: whether it asks for all that is left. */
-    @Nullable
-    Repeat findRepeat(ProjectedPayment payment, long amountMinor, boolean isAll) {
-
-        String paymentId = payment.row.getPaymentId();
-        // "All" has subtracted the money that has left, so it has seen that money.
-        if (!isAll
-                && DuplicateRule.isPossibleDuplicate(
-                        externalMinor(payment), amountMinor, transactions.duplicateThresholdPercent())) {
-            return Repeat.MAY_BE_PAID;
-        }
-        if (linesOfOtherBatches.contains(new UnacceptedLine(paymentId, amountMinor))) {
-            return Repeat.IN_OTHER_BATCH;
-        }
-        if (isAll) {
-            return paymentsWithRepeatedLine.contains(paymentId) ? Repeat.FOLLOWS_REPEAT : null;
-        }
-        return hasEarlierLine(paymentId, amountMinor) ? Repeat.REPEATS_LINE : null;
-    }
-
     /** The payment's money that is external to this batch. Of an unregistered payment we know only the provider's refunded total. */
     long externalMinor(ProjectedPayment payment) {
         return payment.books == null
@@ -150,17 +123,17 @@ final class CheckedPayments implements KnownPayments {
         return earlierLines.contains(new UnacceptedLine(paymentId, amountMinor));
     }
 
-    /** Makes a payable line visible to the chunk's later lines. */
-    void noteLine(String paymentId, long amountMinor, LineVerdict verdict) {
-        earlierLines.add(new UnacceptedLine(paymentId, amountMinor));
-        if (verdict == LineVerdict.LOOKS_REPEATED) {
-            paymentsWithRepeatedLine.add(paymentId);
-        }
+    /** The warnings of the batch's earlier payable lines for this payment. */
+    Set<LineWarning> warningsOfEarlierLines(String paymentId) {
+        return warningsByPayment.getOrDefault(paymentId, Set.of());
     }
 
-    /** Whether another batch has started, and has yet to accept a line of this payment under a key that this batch lacks. */
-    boolean awaitsLineOfStartedBatch(ProjectedPayment payment) {
-        return paymentsAwaitingStartedBatch.contains(payment.row.getPaymentId());
+    /** Makes a payable line visible to the chunk's later lines. */
+    void noteLine(String paymentId, long amountMinor, Set<LineWarning> warnings) {
+        earlierLines.add(new UnacceptedLine(paymentId, amountMinor));
+        warningsByPayment
+                .computeIfAbsent(paymentId, first -> EnumSet.noneOf(LineWarning.class))
+                .addAll(warnings);
     }
 
     /** Reads a registered payment again, after its records have changed. */
@@ -194,9 +167,7 @@ final class CheckedPayments implements KnownPayments {
                     .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))
                     .fetch(BATCH_VERDICTS.PAYMENT_ID));
             ids.removeAll(loadedPaymentIds);
-            // Read other batches' lines before the payments' refunds. A line that becomes a refund between the two
-            // queries is then seen by at least one of them.
-            loadPendingLinesOfOtherBatches(sql, ids);
+
             loadEarlierLines(sql, ids);
 
             return readPaymentsAfterEarlierLines(sql, ids);
@@ -206,43 +177,11 @@ final class CheckedPayments implements KnownPayments {
         loadedProviderIds.addAll(providerPaymentIds);
     }
 
-    /**
-     * Loads the lines for these payments that the caller's other open batches have not accepted yet. A line whose key is in
-     * this batch too is left out, because one key is paid only once.
-     */
-    private void loadPendingLinesOfOtherBatches(DSLContext sql, Set<String> ids) {
-        var others = sql.select(BATCHES.ID, BATCHES.STARTED_AT)
-                .from(BATCHES.forceIndex("ix_batches_open"))
-                .where(BATCHES.ENDED_AT.isNull(), BATCHES.CALLER.eq(caller), BATCHES.ID.ne(batchId))
-                .and(BATCHES.STATE.ne(BatchState.CANCELLED))
-                .and(BATCHES.ACCEPTED_LINES.lt(BATCHES.CHECKED_LINES))
-                .fetch();
-        var own = BATCH_LINES.as("own");
-        for (var other : others) {
-            long otherId = other.get(BATCHES.ID);
-            List<UnacceptedLine> lines = sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR)
-                    .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                    .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
-                    .on(BATCH_LINES.BATCH_ID.eq(otherId), BATCH_LINES.LINE.eq(BATCH_VERDICTS.LINE))
-                    .where(BATCH_VERDICTS.BATCH_ID.eq(otherId), BATCH_VERDICTS.PAYMENT_ID.in(ids))
-                    .and(BATCH_VERDICTS.WAITING_AT.isNotNull())
-                    .and(BATCH_VERDICTS.VERDICT.in(PAYABLE_VERDICTS))
-                    .andNotExists(DSL.selectOne()
-                            .from(own.forceIndex("ix_batch_lines_key"))
-                            .where(own.BATCH_ID.eq(batchId), own.OPERATION_KEY.eq(BATCH_LINES.OPERATION_KEY)))
-                    .fetch(Records.mapping(UnacceptedLine::new));
-            linesOfOtherBatches.addAll(lines);
-            if (other.get(BATCHES.STARTED_AT) != null) {
-                lines.forEach(line -> paymentsAwaitingStartedBatch.add(line.paymentId()));
-            }
-        }
-    }
-
     private void loadEarlierLines(DSLContext sql, Set<String> ids) {
-        sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR, BATCH_VERDICTS.VERDICT)
+        sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.AMOUNT_MINOR, BATCH_VERDICTS.WARNINGS)
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
-                .forEach(line -> noteLine(line.value1(), line.value2(), line.value3()));
+                .forEach(line -> noteLine(line.value1(), line.value2(), LineWarning.split(line.value3())));
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

@@ -9,6 +9,7 @@ import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +17,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param line its position among the batch's lines, from 1; used to ask for the next page
  * @param number its row number in the file, as a spreadsheet shows it
- * @param key null if the line has no valid key
+ * @param key the key of its refund, which may be a successor of the key in the file; null if the line has no valid key
  * @param paymentId the id under which its payment is registered, or will be; null if that is unknown
+ * @param orderNumber the file's order number; null if it has none, or the line is erased. Untrusted text
+ * @param customer likewise the customer's name or email address. Personal data, so keep it out of logs and URLs
  * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
  * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, or a constant of this
- *     class; for a line that looks repeated and is no refund yet, why it does; otherwise its refund's failure code or review reason; null if there is none
+ *     class;  otherwise its refund's failure code or review reason; null if there is none
  * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
  * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
  */
@@ -30,8 +33,11 @@ public record LineResult(
         List<String> cells,
         @Nullable String key,
         @Nullable String paymentId,
+        @Nullable String orderNumber,
+        @Nullable String customer,
         @Nullable Money amount,
         LineVerdict verdict,
+        Set<LineWarning> warnings,
         Outcome outcome,
         @Nullable String code,
         @Nullable String message,
@@ -46,11 +52,8 @@ public record LineResult(
     /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */
     public static final String OCCASION_REFUNDED = "occasion_refunded";
 
-    /** The code of a line that looks repeated, if its batch was started without a confirmation of such lines. */
-    public static final String REPEAT_UNCONFIRMED = "repeat_unconfirmed";
-
-    /** The code of a line whose key's refund has failed or was cancelled with its batch. Checking again gives it a successor key. */
-    public static final String KEY_ENDED_UNPAID = "key_ended_unpaid";
+    /** The code of a line with a {@link LineWarning} that the start has not confirmed. */
+    public static final String NOT_CONFIRMED = "not_confirmed";
 
     /** The code of a line that was to be checked again, but whose content was erased before. */
     public static final String LINE_ERASED = "line_erased";
@@ -64,8 +67,10 @@ public record LineResult(
         NEEDS_PERSON,
         /** The provider did not pay the refund, or the money came back. */
         FAILED,
-        /** The batch or the refund was cancelled before any send. */
+        /** The batch was cancelled, or an operator rejected the refund. Nothing was paid. */
         CANCELLED,
+        /** The caller or an operator has cancelled the line's key. Nothing was paid, and no file can pay it. */
+        WITHDRAWN,
         /** The line was refused when it was checked, or later when it was to become a refund. */
         REFUSED,
         /**
@@ -74,13 +79,15 @@ public record LineResult(
          */
         SKIPPED;
 
-        /** Maps a value of {@code refund_jobs.batch_status}: a closed refund's state, or what an open one waits for. */
+        /** Maps a value of {@code refund_jobs.batch_status} ({@link BatchRefunds}). */
         static Outcome of(String status) {
             return switch (status) {
                 case "succeeded" -> PAID;
                 case "paid_another_way" -> SKIPPED;
                 case "failed", "returned" -> FAILED;
                 case "cancelled" -> CANCELLED;
+                case BatchRefunds.WITHDRAWN -> WITHDRAWN;
+                case BatchRefunds.PENDING -> WAITING;
                 default -> needsPerson(WaitsFor.of(status)) ? NEEDS_PERSON : WAITING;
             };
         }

@@ -1,59 +1,112 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
+
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The key under which a line is asked for again after its refund has ended unpaid. For example, {@code ticket-7} fails, and is paid as
- * {@code ticket-7:again}. A successor follows from the key alone, so whoever checks that line again, in whichever file, arrives at the same
- * key, and one key is paid only once. Stored keys depend on this rule, so it must never change.
+ * The key under which a line is requested again after its key is used up. For example, {@code ticket-7} fails, and is paid as
+ * {@code ticket-7:again}. A successor follows from the key alone, so every file that lists the line arrives at the same key, and one key is
+ * paid only once. Stored keys depend on this rule, so it must never change.
  */
 final class SuccessorKeys {
+
     private static final String SUFFIX = ":again";
 
     private SuccessorKeys() {}
+
+    /**
+     * The first of a key and its successors that is not used up.
+     *
+     * @param refund the refund under {@code key}; null if there is none
+     * @param isWithdrawn whether {@code key} was cancelled on its own, before or after its request
+     * @param usedUp the refunds under the keys before it, the oldest first
+     */
+    record Latest(String key, @Nullable RefundJobsRecord refund, boolean isWithdrawn, List<RefundJobsRecord> usedUp) {
+
+        /** The refund under {@code key}, or else the last one before it; null if there is neither. */
+        @Nullable
+        RefundJobsRecord lastRefund() {
+            return refund != null || usedUp.isEmpty() ? refund : usedUp.getLast();
+        }
+
+        private Latest after(RefundJobsRecord predecessor) {
+            return new Latest(
+                    key,
+                    refund,
+                    isWithdrawn,
+                    Stream.concat(Stream.of(predecessor), usedUp.stream()).toList());
+        }
+    }
 
     static String after(String key) {
         return OperationKey.isValid(key + SUFFIX) ? key + SUFFIX : Sha256.hex(key) + SUFFIX;
     }
 
-    /**
-     * Whether the refund has failed or was cancelled with its whole batch, and so has a successor. One that somebody has cancelled or
-     * rejected by itself has none, because the customer may have got a voucher. Nor has one that came back, because operators are asked to
-     * contact its customer.
-     */
+    /** Whether the refund has failed, has come back, was rejected or was cancelled with its batch. A withdrawn one has no successor. */
     static boolean hasEndedUnpaid(RefundJobsRecord refund) {
-        return refund.getState() == RefundState.FAILED
-                || (refund.getState() == RefundState.CANCELLED
-                        && StopReason.BATCH_CANCELLED.word().equals(refund.getFailureCode()));
+        return switch (refund.getState()) {
+            case FAILED, RETURNED -> true;
+            case CANCELLED -> !isWithdrawn(refund);
+            case READY, RUNNING, MANUAL_REVIEW, SUCCEEDED, PAID_ANOTHER_WAY -> false;
+        };
     }
 
-    /** For each key that is used, its refund; or if that has ended unpaid, the refund of its last successor that is used. */
-    static Map<String, RefundJobsRecord> findLatest(DSLContext sql, String caller, List<String> keys) {
-        return followSuccessors(sql, caller, Jobs.findAll(sql, caller, keys));
+    private static boolean isWithdrawn(RefundJobsRecord refund) {
+        return refund.getState() == RefundState.CANCELLED && refund.getFailureCode() == null;
     }
 
-    /** The same for keys whose own refunds are loaded already. */
-    static Map<String, RefundJobsRecord> followSuccessors(
-            DSLContext sql, String caller, Map<String, RefundJobsRecord> byKey) {
-        Map<String, RefundJobsRecord> latest = new HashMap<>(byKey);
-        List<String> successors = latest.values().stream()
-                .filter(SuccessorKeys::hasEndedUnpaid)
-                .map(refund -> after(refund.getOperationKey()))
-                .toList();
-        if (!successors.isEmpty()) {
-            Map<String, RefundJobsRecord> later = findLatest(sql, caller, successors);
-            latest.replaceAll(
-                    (key, refund) -> hasEndedUnpaid(refund) ? later.getOrDefault(after(key), refund) : refund);
+    /** Has an entry for each of {@code keys}. A key is used up if its refund has ended unpaid. */
+    static Map<String, Latest> findLatest(DSLContext sql, String caller, Collection<String> keys) {
+        return findLatest(sql, caller, keys, (key, refund) -> hasEndedUnpaid(refund));
+    }
+
+    /** {@code isUsedUp} gets one of {@code keys}, and the refund under that key or under one of its successors. */
+    static Map<String, Latest> findLatest(
+            DSLContext sql, String caller, Collection<String> keys, BiPredicate<String, RefundJobsRecord> isUsedUp) {
+        if (keys.isEmpty()) {
+            return new HashMap<>();
         }
+        // Keys first: a request that is stored between the two queries must not look like a tombstone.
+        Set<String> taken = sql.select(OPERATION_KEYS.OPERATION_KEY)
+                .from(OPERATION_KEYS)
+                .where(OPERATION_KEYS.CALLER.eq(caller), OPERATION_KEYS.OPERATION_KEY.in(keys))
+                .fetchSet(OPERATION_KEYS.OPERATION_KEY);
+        Map<String, RefundJobsRecord> refunds = Jobs.findAll(sql, caller, List.copyOf(keys));
+        Map<String, Latest> latest = new HashMap<>();
+        Map<String, String> keyBySuccessor = new HashMap<>();
+        for (String key : keys) {
+            RefundJobsRecord refund = refunds.get(key);
+            if (refund != null && isUsedUp.test(key, refund)) {
+                keyBySuccessor.put(after(key), key);
+            } else {
+                boolean isWithdrawn = refund == null ? taken.contains(key) : isWithdrawn(refund);
+                latest.put(key, new Latest(key, refund, isWithdrawn, List.of()));
+            }
+        }
+        findLatest(
+                        sql,
+                        caller,
+                        keyBySuccessor.keySet(),
+                        (successor, refund) -> isUsedUp.test(keyBySuccessor.get(successor), refund))
+                .forEach((successor, found) -> {
+                    String key = Objects.requireNonNull(keyBySuccessor.get(successor));
+                    latest.put(key, found.after(Objects.requireNonNull(refunds.get(key))));
+                });
         return latest;
     }
 }

@@ -2,16 +2,9 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
-import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.core.OperationKey;
-import dev.refundfence.engine.books.PaymentTables;
-import dev.refundfence.engine.db.DatabaseClock;
-import dev.refundfence.engine.db.Inserts;
-import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
-import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
@@ -19,303 +12,152 @@ import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the lines that a batch has left unpaid, for the inbox, and copies them into the batch that checks them again. Both go a chunk at a
- * time (docs/explanation/batches.md).
+ * The lines that a batch has left unpaid, which stay in the operators' inbox. A line that may be owed is unpaid unless:
  *
- * <p>For example, a batch of 300 lines is cancelled after 40, and the inbox says that 260 are unpaid. A corrected file takes over 250 of
- * their keys, and the inbox then says 10.
+ * <ul>
+ *   <li>a refund under its key pays it, or is still open;
+ *   <li>it is withdrawn;
+ *   <li>a newer file lists its key, and so answers for it; or
+ *   <li>an operator has marked this batch's lines as handled since. A mark on another batch does not count.
+ * </ul>
  *
- * @param row the batch's row, locked in the transaction of {@code sql}
+ * <p>For example, a batch of 300 lines is cancelled after 40, and the inbox says that 260 are unpaid. A corrected file lists 250 of their
+ * keys, and the inbox then says 10. Reads a chunk of lines at a time, and takes no locks.
+ *
+ * @param batch a batch that submits no more lines
  */
-record UnpaidLines(DSLContext sql, BatchesRecord row) {
-    private static final int LINES_PER_CHUNK = 500;
+record UnpaidLines(Transactions transactions, BatchesRecord batch) {
 
-    /** {@code predecessor}: the refund whose successor key the line gets; null if the line keeps its key. */
-    private record Unpaid(BatchLinesRecord line, @Nullable RefundJobsRecord predecessor) {}
+    static final int LINES_PER_CHUNK = 500;
 
     /**
-     * Begins a count when the batch has no more lines to accept, and again when further refunds have ended unpaid. Returns whether it has
-     * changed the row.
+     * What one or all chunks hold.
+     *
+     * @param hasOpenRefund whether a line's refund is open, and so may still end unpaid
+     * @param lastEndedAt when the last of the unpaid lines' refunds ended; the batch's upload if they have none
      */
-    boolean beginCountIfDue() {
-        Integer counted = row.getCountedFailures();
-        boolean letsCountFinish = counted != null && row.getRecountLine() != null && row.getEndedAt() == null;
-        if (row.getStartedAt() == null || BatchRows.hasLinesToAcceptOrCancel(row) || letsCountFinish) {
-            return false;
-        }
-        if (!noteFailures()) {
-            return false;
-        }
-        if (row.getCountedFailures() > 0 || row.getState() == BatchState.CANCELLED || hasRefusedLine()) {
-            beginCount();
-        }
-        row.update();
-        return true;
-    }
+    record Count(int lines, boolean hasOpenRefund, Instant lastEndedAt) {}
 
-    /** Returns whether this is the first time, or the number of refunds that have ended unpaid has changed. */
-    private boolean noteFailures() {
-        Integer before = row.getCountedFailures();
-        row.setCountedFailures(sql.fetchCount(
-                REFUND_JOBS.forceIndex("ix_refund_jobs_batch"),
-                REFUND_JOBS.BATCH_ID.eq(row.getId()),
-                REFUND_JOBS.BATCH_STATUS.in(RefundState.FAILED.word(), RefundState.CANCELLED.word())));
-        if (before == null) {
-            recountEarlierBatches();
-        }
-        return !row.getCountedFailures().equals(before);
-    }
+    /** {@code endedAt}: when the line's refund ended unpaid; the batch's upload if it has no such refund. */
+    private record Unpaid(BatchLinesRecord line, Instant endedAt) {}
 
-    boolean hasRefusedLine() {
-        return sql.fetchExists(
-                BATCH_VERDICTS.forceIndex("ix_batch_verdicts_verdict"),
-                BATCH_VERDICTS.BATCH_ID.eq(row.getId()),
-                BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED));
-    }
+    private record Chunk(List<Unpaid> unpaid, boolean hasOpenRefund) {}
 
-    /** This batch may be their corrected file. Only older rows are locked, so two batches never wait for each other. */
-    private void recountEarlierBatches() {
-        List<Long> earlier = sql.select(BATCHES.ID)
-                .from(BATCHES)
-                .where(BATCHES.UNHANDLED_LINES.gt(0).or(BATCHES.RECOUNT_LINE.isNotNull()))
-                .and(BATCHES.CALLER.eq(row.getCaller()))
-                .and(BATCHES.ID.lt(row.getId()))
-                .orderBy(BATCHES.ID.desc())
-                .fetch(BATCHES.ID);
-        for (long id : earlier) {
-            BatchesRecord other = Objects.requireNonNull(BatchRows.lock(sql, id));
-            if (other.getUnhandledLines() > 0 || other.getRecountLine() != null) {
-                new UnpaidLines(sql, other).beginCount();
-                other.update();
+    Count count() {
+        int lines = 0;
+        boolean hasOpenRefund = false;
+        Instant lastEndedAt = batch.getCreatedAt();
+        for (int after = 0; after < batch.getLineCount(); after += LINES_PER_CHUNK) {
+            Chunk chunk = readChunk(after);
+            lines += chunk.unpaid().size();
+            hasOpenRefund |= chunk.hasOpenRefund();
+            for (Unpaid unpaid : chunk.unpaid()) {
+                lastEndedAt = unpaid.endedAt().isAfter(lastEndedAt) ? unpaid.endedAt() : lastEndedAt;
             }
         }
+        return new Count(lines, hasOpenRefund, lastEndedAt);
+    }
+
+    /** The unpaid ones among the next {@link #LINES_PER_CHUNK} lines. */
+    List<BatchLinesRecord> readAfter(int line) {
+        return readChunk(line).unpaid().stream().map(Unpaid::line).toList();
+    }
+
+    private Chunk readChunk(int after) {
+        return transactions.read(sql -> {
+            List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK).stream()
+                    .filter(line -> line.verdict().mayBeOwed())
+                    .toList();
+            Map<String, SuccessorKeys.Latest> byKey =
+                    SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
+            List<Unpaid> unpaid = new ArrayList<>();
+            boolean hasOpenRefund = false;
+            NewerFiles newerFiles = readNewerFiles(sql, lines);
+            for (CheckedLine line : lines) {
+                SuccessorKeys.Latest latest = byKey.get(line.refundKey());
+                RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
+                hasOpenRefund |= refund != null && refund.getClosedAt() == null;
+                boolean isWithdrawn = latest != null && latest.isWithdrawn();
+                if (!isWithdrawn
+                        && !isPaidBy(refund, line)
+                        && !newerFiles.answerFor(line, refund)
+                        && !isHandled(refund)) {
+                    unpaid.add(new Unpaid(line.uploaded(), endedAt(refund)));
+                }
+            }
+            return new Chunk(unpaid, hasOpenRefund);
+        });
+    }
+
+    /** A line of 45.00 is not paid by 4.50 under its key. A refund that has come back counts, because it has its own item in the inbox. */
+    private static boolean isPaidBy(@Nullable RefundJobsRecord refund, CheckedLine line) {
+        if (refund == null || refund.getState() == RefundState.FAILED || refund.getState() == RefundState.CANCELLED) {
+            return false;
+        }
+        return line.verdict() == LineVerdict.KNOWN
+                || (refund.getPaymentId().equals(line.checked().getPaymentId())
+                        && refund.getAmountMinor().equals(line.checked().getAmountMinor()));
+    }
+
+    private boolean isHandled(@Nullable RefundJobsRecord refund) {
+        return batch.getHandledUntil() != null && !endedAt(refund).isAfter(batch.getHandledUntil());
+    }
+
+    private Instant endedAt(@Nullable RefundJobsRecord refund) {
+        return refund != null && SuccessorKeys.hasEndedUnpaid(refund) ? refund.getClosedAt() : batch.getCreatedAt();
     }
 
     /**
-     * Puts the lines that this batch was to check again back into the inbox, because it is cancelled unstarted. A preview that was never
-     * in the inbox stays out.
+     * The newer files that answer for lines of a batch. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50.
+     *
+     * @param listedSince by key, when the newest of those that list it was started
+     * @param isCheckedAgain whether one of them was made by checking the batch again, and so has its lines without a valid key
      */
-    void returnToSource() {
-        BatchesRecord source = row.getSourceId() == null ? null : BatchRows.lock(sql, row.getSourceId());
-        if (source != null
-                && (source.getStartedAt() != null
-                        || source.getSourceId() != null
-                        || source.getChangedBy().equals(Transitions.SYSTEM_ACTOR))) {
-            new UnpaidLines(sql, source).beginCount();
-            source.update();
+    private record NewerFiles(long batchId, Map<String, Instant> listedSince, boolean isCheckedAgain) {
+
+        boolean answerFor(CheckedLine line, @Nullable RefundJobsRecord refund) {
+            if (line.key() == null) {
+                return isCheckedAgain;
+            }
+            Instant since = listedSince.get(line.key());
+            // The newer file may have ended before this batch submitted the line, and would not notice its failure.
+            boolean isSubmittedLater = since != null
+                    && refund != null
+                    && Objects.equals(refund.getBatchId(), batchId)
+                    && refund.getCreatedAt().isAfter(since);
+            return since != null && !isSubmittedLater;
         }
     }
 
-    /** Changes the row only in memory. */
-    void beginCount() {
-        row.setRecountLine(0);
-        row.setRecountUnpaid(0);
-        // A count that stands still from now on is reported as stuck.
-        row.setRunnerUntil(DatabaseClock.read(sql));
-    }
-
-    /** Takes the lines that are unpaid now out of the inbox. Changes the row only in memory. */
-    void leaveInbox() {
-        if (row.getStartedAt() != null) {
-            noteFailures();
-        }
-        row.setUnhandledLines(0);
-        row.setRecountLine(null);
-    }
-
-    /** Counts the next chunk. Returns false if no count is under way. */
-    boolean countChunk() {
-        Integer after = row.getRecountLine();
-        if (after == null) {
-            return false;
-        }
-        row.setRecountUnpaid(row.getRecountUnpaid() + readChunk(row, after).size());
-        row.setRecountLine(nextCursor(row, after));
-        if (row.getRecountLine() == null) {
-            row.setUnhandledLines(row.getRecountUnpaid());
-        }
-        row.update();
-        return true;
-    }
-
-    /** Copies the next chunk of its source's unpaid lines into this batch. Returns false if it is complete or cancelled. */
-    boolean copyChunk() {
-        Integer after = row.getSourceLine();
-        if (after == null || row.getState() != BatchState.CHECKING) {
-            return false;
-        }
-        BatchesRecord source = sql.fetchSingle(BATCHES, BATCHES.ID.eq(row.getSourceId()));
-        List<BatchLinesRecord> copies = new ArrayList<>();
-        for (Unpaid unpaid : readChunk(source, after)) {
-            copies.add(copy(unpaid, row.getLineCount() + copies.size() + 1));
-        }
-        Inserts.all(sql, copies);
-        row.setLineCount(row.getLineCount() + copies.size());
-        row.setSourceLine(nextCursor(source, after));
-        if (row.getSourceLine() == null && row.getLineCount() == 0) {
-            String note = "no line of batch " + source.getId() + " is left unpaid";
-            BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
-        } else {
-            row.update();
-        }
-        return true;
-    }
-
-    /** The copy keeps the cells and the line number of the file, so its result shows the key that the uploader knows. */
-    private BatchLinesRecord copy(Unpaid unpaid, int position) {
-        BatchLinesRecord copy = new BatchLinesRecord();
-        copy.from(unpaid.line());
-        copy.setBatchId(row.getId());
-        copy.setLine(position);
-        if (copy.getRequest() == null && copy.getErrorCode() == null) {
-            copy.setErrorCode(LineResult.LINE_ERASED);
-            copy.setErrorMessage(
-                    "the line's content was erased; if it is still owed, upload it again with the same key");
-        } else if (copy.getRequest() != null && unpaid.predecessor() != null) {
-            var key = new OperationKey(SuccessorKeys.after(unpaid.predecessor().getOperationKey()));
-            copy.setOperationKey(key.value());
-            copy.setRequest(BatchRows.toJson(BatchRows.parseJson(copy.getRequest(), BatchLine.Request.class)
-                    .withKey(key)));
-        }
-        return copy;
-    }
-
-    private static @Nullable Integer nextCursor(BatchesRecord batch, int after) {
-        return after + LINES_PER_CHUNK < batch.getLineCount() ? Integer.valueOf(after + LINES_PER_CHUNK) : null;
-    }
-
-    private List<Unpaid> readChunk(BatchesRecord batch, int after) {
-        List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK);
+    private NewerFiles readNewerFiles(DSLContext sql, List<CheckedLine> lines) {
         List<String> keys =
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
-        Map<String, RefundJobsRecord> refunds = SuccessorKeys.findLatest(sql, batch.getCaller(), keys);
-        Set<String> corrected = readKeysInLaterBatches(batch, keys, refunds);
-        Map<Long, Instant> handledAt = readHandledAt(refunds.values());
-        List<Unpaid> unpaid = new ArrayList<>();
-        for (CheckedLine line : lines) {
-            RefundJobsRecord refund = refunds.get(line.key());
-            if (!line.verdict().mayBeOwed()
-                    || corrected.contains(line.key())
-                    || (refund != null && isLeftToEarlierBatch(refund, line, batch))
-                    || isHandled(batch.getHandledAt(), refund)
-                    || (refund != null
-                            && SuccessorKeys.hasEndedUnpaid(refund)
-                            && isHandled(handledAt.get(refund.getBatchId()), refund))) {
-                continue;
-            }
-            if (refund == null || SuccessorKeys.hasEndedUnpaid(refund)) {
-                unpaid.add(new Unpaid(line.uploaded(), refund));
-            } else if (!isTakenOverBy(refund, line, batch.getCreatedAt())) {
-                // Example: the key has paid 4.50, and the line asks for all. The other 40.50 cannot be too much.
-                boolean asksForRest = asksForAll(line) && isOfSamePayment(refund, line);
-                unpaid.add(new Unpaid(line.uploaded(), asksForRest ? refund : null));
-            }
-        }
-        return unpaid;
-    }
-
-    /**
-     * The newest started file that has a key answers for it. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50. A
-     * file that has skipped the key, or has left its line to this batch's refund, does not: it would not notice if that refund failed later.
-     */
-    private Set<String> readKeysInLaterBatches(
-            BatchesRecord batch, List<String> keys, Map<String, RefundJobsRecord> refunds) {
-        var laterLines = sql.select(BATCH_LINES, BATCH_VERDICTS, BATCHES.ID, BATCHES.CREATED_AT, BATCHES.STARTED_AT)
-                .from(BATCHES.forceIndex("ix_batches_caller"))
-                .straightJoin(BATCH_LINES.forceIndex("ix_batch_lines_key"))
-                .on(BATCH_LINES.BATCH_ID.eq(BATCHES.ID), BATCH_LINES.OPERATION_KEY.in(keys))
-                .straightJoin(BATCH_VERDICTS.forceIndex("PRIMARY"))
-                .on(BATCH_VERDICTS.BATCH_ID.eq(BATCHES.ID), BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE))
-                .where(BATCHES.CALLER.eq(batch.getCaller()), BATCHES.ID.gt(batch.getId()))
-                .and(BATCH_VERDICTS.VERDICT.notIn(LineVerdict.KNOWN, LineVerdict.DUPLICATE))
-                .and(BATCHES.STARTED_AT.isNotNull())
-                .fetch();
-        Set<String> answeredFor = new HashSet<>();
-        for (var later : laterLines) {
-            var line = new CheckedLine(later.value1(), later.value2());
-            RefundJobsRecord refund = refunds.get(line.key());
-            boolean isLeftToThisBatch = refund != null
-                    && batch.getId().equals(refund.getBatchId())
-                    && isLeftToEarlierBatch(
-                            refund,
-                            line,
-                            later.into(BATCHES.ID, BATCHES.CREATED_AT, BATCHES.STARTED_AT)
-                                    .into(BATCHES));
-            if (!isLeftToThisBatch) {
-                answeredFor.add(line.key());
-            }
-        }
-        return answeredFor;
-    }
-
-    /**
-     * Whether an earlier batch's refund pays this line, and was still open when the line's batch started. Only that earlier batch shows
-     * the line if the refund fails. For example, a file with 15.00 is uploaded twice, and the first upload's refund is cancelled later.
-     */
-    private static boolean isLeftToEarlierBatch(RefundJobsRecord refund, CheckedLine line, BatchesRecord batch) {
-        Instant startedAt = batch.getStartedAt();
-        return refund.getBatchId() != null
-                && refund.getBatchId() < batch.getId()
-                && startedAt != null
-                && (refund.getClosedAt() == null || refund.getClosedAt().isAfter(startedAt))
-                && isTakenOverBy(refund, line, batch.getCreatedAt());
-    }
-
-    /** By the id of each refund's own batch, when that was marked as handled. The same key may have come again in another file. */
-    private Map<Long, Instant> readHandledAt(Collection<RefundJobsRecord> refunds) {
-        List<Long> ids = refunds.stream()
-                .flatMap(refund -> Stream.ofNullable(refund.getBatchId()))
-                .distinct()
-                .toList();
-        return sql.select(BATCHES.ID, BATCHES.HANDLED_AT)
-                .from(BATCHES)
-                .where(BATCHES.ID.in(ids))
-                .fetchMap(BATCHES.ID, BATCHES.HANDLED_AT);
-    }
-
-    /** Operators may have paid a line that they have marked as handled. Only a refund that has ended since then is news. */
-    private static boolean isHandled(@Nullable Instant handledAt, @Nullable RefundJobsRecord refund) {
-        Instant endedAt = refund == null ? null : refund.getClosedAt();
-        return handledAt != null && (endedAt == null || endedAt.isBefore(handledAt));
-    }
-
-    /**
-     * Whether the refund under the line's key is the line's own, or its correction. For example, a cancelled line of 4.50 is paid as 45.00
-     * by a single request. But a line of 45.00 that was refused, because its key had paid 4.50, stays unpaid.
-     */
-    private static boolean isTakenOverBy(RefundJobsRecord refund, CheckedLine line, Instant uploadedAt) {
-        BatchVerdictsRecord checked = line.checked();
-        boolean isSame = isOfSamePayment(refund, line)
-                && (asksForAll(line)
-                        ? PaymentTables.asksForAll(refund)
-                        : refund.getAmountMinor().equals(checked.getAmountMinor()));
-        boolean isLater = refund.getBatchId() == null
-                ? refund.getCreatedAt().isAfter(uploadedAt)
-                : refund.getBatchId() > checked.getBatchId();
-        boolean wasKeyTaken = LineResult.KEY_CONFLICT.equals(checked.getCode())
-                || LineResult.KEY_ENDED_UNPAID.equals(checked.getCode());
-        return isSame || (isLater && !wasKeyTaken);
-    }
-
-    private static boolean isOfSamePayment(RefundJobsRecord refund, CheckedLine line) {
-        return refund.getPaymentId().equals(line.checked().getPaymentId());
-    }
-
-    /** False for a line that is invalid or erased. */
-    private static boolean asksForAll(CheckedLine line) {
-        String request = line.uploaded().getRequest();
-        return request != null
-                && BatchRows.parseJson(request, BatchLine.Request.class).amountMinor() == null;
+        // A preview of the lines that are checked again holds them too, until it is cancelled. While it is being
+        // filled, it must not hide them from itself.
+        Condition isRecheck = BATCHES.SOURCE_ID.eq(batch.getId()).and(BATCHES.SOURCE_LINE.isNull());
+        Condition isNewerFile = DSL.and(
+                BATCHES.CALLER.eq(batch.getCaller()),
+                BATCHES.ID.gt(batch.getId()),
+                BATCHES.STARTED_AT.isNotNull().or(isRecheck.and(BATCHES.STATE.ne(BatchState.CANCELLED))));
+        Field<Instant> since = DSL.max(DSL.coalesce(BATCHES.STARTED_AT, BATCHES.CREATED_AT));
+        Map<String, Instant> listedSince = sql.select(BATCH_LINES.OPERATION_KEY, since)
+                .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
+                .where(BATCH_LINES.OPERATION_KEY.in(keys), isNewerFile)
+                .groupBy(BATCH_LINES.OPERATION_KEY)
+                .fetchMap(BATCH_LINES.OPERATION_KEY, since);
+        return new NewerFiles(batch.getId(), listedSince, sql.fetchExists(BATCHES, isNewerFile, isRecheck));
     }
 }

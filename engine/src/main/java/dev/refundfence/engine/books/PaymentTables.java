@@ -326,7 +326,8 @@ public final class PaymentTables {
                 row.get(REFUND_JOBS.CLOSED_AT));
     }
 
-    private static Requester requester(Record job) {
+    /** Who requested the refund in this row of {@code refund_jobs}. */
+    public static Requester requester(Record job) {
 
         String operator = job.get(REFUND_JOBS.REQUESTED_BY);
         Long batchId = job.get(REFUND_JOBS.BATCH_ID);

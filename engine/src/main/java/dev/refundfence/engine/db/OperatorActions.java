@@ -63,6 +63,8 @@ public final class OperatorActions {
         HANDLE_BATCH,
         /** An operator made a new batch of the lines that a batch has left unpaid. */
         CHECK_BATCH_AGAIN,
+        /** An operator withdrew one line of a batch, so that it is never paid. */
+        WITHDRAW_LINE,
         IMPORT_SETTLEMENT,
         /** An operator explained a difference between a provider's settlement file and our records. */
         EXPLAIN_DIFFERENCE,

@@ -2,7 +2,6 @@ package dev.refundfence.engine.dispatch;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.engine.fence.BatchGate;
 import dev.refundfence.engine.types.Lane;
 import java.time.Instant;
 import java.util.Comparator;
@@ -15,47 +14,39 @@ import org.jooq.Records;
 import org.jooq.impl.DSL;
 
 /**
- * One of the dispatcher's queues: the refunds of one caller or batch in one {@link Lane} of a merchant account. Each account also has one
+ * One of the dispatcher's queues: the refunds of one caller in one {@link Lane} of a merchant account. Each account also has one
  * queue, the outflow queue, for provider queries about its payments and about money that left them.
  *
  * @param caller the caller's name; empty for the outflow queue
- * @param batchId 0 unless it is a batch's own queue
  * @param firstDueAt when its first entry is due, by the database's clock
  */
-public record WorkQueue(String provider, String account, Lane lane, String caller, long batchId, Instant firstDueAt) {
+public record WorkQueue(String provider, String account, Lane lane, String caller, Instant firstDueAt) {
 
-    // {0} is the batch's gate.
     // Each GROUP BY is a loose index scan: one index seek per queue, however long the queue is.
     private static final String QUEUE_HEADS_SQL = """
-            SELECT q.provider, q.provider_account, q.lane, q.caller, q.queue_batch_id, q.due_at FROM (
-                SELECT provider, provider_account, lane, caller, queue_batch_id, MIN(due_at) AS due_at
-                FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue) GROUP BY provider, provider_account, lane, caller, queue_batch_id
-            ) q LEFT JOIN batches ON batches.id = q.queue_batch_id
-            WHERE batches.cancelled_lines = batches.line_count OR {0} = 'open'
-            UNION ALL SELECT provider, provider_account, 'look_up', '', 0, MIN(due_at) FROM (
+            SELECT provider, provider_account, lane, caller, MIN(due_at)
+            FROM refund_jobs FORCE INDEX (ix_refund_jobs_queue)
+            GROUP BY provider, provider_account, lane, caller
+            UNION ALL SELECT provider, provider_account, 'look_up', '', MIN(due_at) FROM (
                 SELECT provider, provider_account, MIN(next_look_up_at) AS due_at
                 FROM outflows FORCE INDEX (ix_outflows_due) GROUP BY provider, provider_account
                 UNION ALL SELECT provider, provider_account, MIN(read_due_at)
                 FROM payments FORCE INDEX (ix_payments_read_due) GROUP BY provider, provider_account
             ) look_ups GROUP BY provider, provider_account""";
 
-    /**
-     * All queues that are not empty, except those of batches that are paused or are being cancelled. The queue of a cancelled batch is
-     * listed again once its unsent refunds are closed, for the refunds that were sent before and need another send.
-     */
+    /** All queues that are not empty. */
     public static List<WorkQueue> readAll(DSLContext sql) {
         return sql
-                .resultQuery(QUEUE_HEADS_SQL, BatchGate.OF_BATCH)
+                .resultQuery(QUEUE_HEADS_SQL)
                 .coerce(
                         REFUND_JOBS.PROVIDER,
                         REFUND_JOBS.PROVIDER_ACCOUNT,
                         REFUND_JOBS.LANE,
                         REFUND_JOBS.CALLER,
-                        REFUND_JOBS.QUEUE_BATCH_ID,
                         REFUND_JOBS.DUE_AT)
                 .fetch()
                 .stream()
-                .filter(row -> row.value6() != null)
+                .filter(row -> row.value5() != null)
                 .map(Records.mapping(WorkQueue::new))
                 .toList();
     }
@@ -66,8 +57,7 @@ public record WorkQueue(String provider, String account, Lane lane, String calle
                 REFUND_JOBS.PROVIDER.eq(provider),
                 REFUND_JOBS.PROVIDER_ACCOUNT.eq(account),
                 REFUND_JOBS.LANE.eq(lane),
-                REFUND_JOBS.CALLER.eq(caller),
-                REFUND_JOBS.QUEUE_BATCH_ID.eq(batchId));
+                REFUND_JOBS.CALLER.eq(caller));
     }
 
     public boolean isOutflowQueue() {
@@ -78,9 +68,8 @@ public record WorkQueue(String provider, String account, Lane lane, String calle
      * Chooses the queue to serve next: among lanes by smooth weighted round-robin, and within a lane by plain round-robin. Not thread-safe.
      */
     static final class RoundRobin {
-        private static final Comparator<WorkQueue> TURN_ORDER = Comparator.comparing(WorkQueue::caller)
-                .thenComparing(WorkQueue::account)
-                .thenComparingLong(WorkQueue::batchId);
+        private static final Comparator<WorkQueue> TURN_ORDER =
+                Comparator.comparing(WorkQueue::caller).thenComparing(WorkQueue::account);
 
         private final Map<Lane, Integer> credits = new EnumMap<>(Lane.class);
         private final Map<Lane, WorkQueue> lastServed = new EnumMap<>(Lane.class);

@@ -6,9 +6,9 @@ import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.RefundState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Callers, operators and batches can cancel any refund that cannot have been paid. After a data loss, we may be wrong about that. The
@@ -46,8 +46,12 @@ public final class CancelRule {
                 && outflows.stream().noneMatch(Outflow::lowersBalance);
     }
 
-    /** Closes the refund as cancelled by {@code actor}. Check {@link #canCancel} first. */
-    public static void cancel(LockedRefund refund, String actor) {
+    /**
+     * Closes the refund as cancelled by {@code actor}. Check {@link #canCancel} first.
+     *
+     * @param code stored as the refund's failure code, for a requester that must tell its own cancels from others; otherwise null
+     */
+    public static void cancel(LockedRefund refund, String actor, @Nullable String code) {
         refund.sql
                 .update(REVIEW_RESOLUTIONS)
                 .set(REVIEW_RESOLUTIONS.STATUS, ProposalStatus.OUTDATED)
@@ -55,30 +59,8 @@ public final class CancelRule {
                         REVIEW_RESOLUTIONS.JOB_ID.eq(refund.row.getId()),
                         REVIEW_RESOLUTIONS.STATUS.eq(ProposalStatus.WAITING))
                 .execute();
+        refund.row.setFailureCode(code);
         String why = refund.row.getFirstSentAt() == null ? "no send was begun" : "no send has paid";
         new UnclaimedRefund(refund, actor, why).cancel();
-    }
-
-    /** Cancels a refund of a cancelled batch if that is safe. Returns whether it did. */
-    public static boolean cancelWithBatch(LockedRefund refund) {
-        // This refund has never had a workflow, so none needs waking. Otherwise cancelling a batch of 100,000 would
-        // start 100,000 runs that only read a closed row, and delay other refunds.
-        if (canCancel(refund)
-                && refund.row.getAttempt() == 0
-                && refund.row.getPermits() == 0
-                && refund.row.getNextRunAt() != null) {
-            refund.acknowledgeWakeUp();
-        }
-        return completeRequestedCancel(refund);
-    }
-
-    /** Cancels the refund if its batch is cancelled and it cannot have been paid. Returns whether it did. */
-    static boolean completeRequestedCancel(LockedRefund refund) {
-        boolean due = refund.history().isCancelRequested() && canCancel(refund);
-        if (due) {
-            refund.row.setFailureCode(StopReason.BATCH_CANCELLED.word());
-            cancel(refund, "batch " + refund.row.getBatchId());
-        }
-        return due;
     }
 }

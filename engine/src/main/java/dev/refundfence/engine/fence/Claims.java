@@ -109,9 +109,7 @@ public final class Claims {
         }
         boolean wasAdmitted = refund.isAdmitted();
         refund.acknowledgeWakeUp();
-        boolean changed = CancelRule.completeRequestedCancel(refund)
-                || DataLossReview.startInsteadOfSend(refund)
-                || Holds.setOrLift(refund);
+        boolean changed = DataLossReview.startInsteadOfSend(refund) || Holds.setOrLift(refund);
         ClaimAnswer refusal = findRefusal(refund, claimId, hasAdmission);
         if (refusal == null) {
             return TransactionResult.commit(grant(refund, claimId));
@@ -152,7 +150,7 @@ public final class Claims {
                 : refused(Result.QUEUED, refund, status.waitingFor(RefundStatus.QUEUE, status.reason()));
     }
 
-    /** The status of a due refund whose provider or batch allows no send; null if they allow it. */
+    /** The status of a due refund whose provider is paused; null if it is not. */
     private static @Nullable RefundStatus findPause(RefundHistory history, RefundStatus status) {
         String why = history.pauseReason();
         return why != null && nextAction(status) == NextAction.SEND ? paused(status, StopReason.PAUSED, why) : null;

@@ -33,7 +33,7 @@ public final class Holds {
 
     private Holds() {}
 
-    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: not its own, its batch's, or its requester's alone. */
+    /** Whether the refund needs an approval and has none for its present {@link #approvalDigest}: neither one that came with its request nor a later one. */
     public static boolean lacksApproval(LockedRefund refund) {
         return lacksApproval(refund.sql, refund.row, refund.payment.row());
     }
@@ -153,10 +153,6 @@ public final class Holds {
             return null;
         }
 
-        // A refund of a cancelled batch is not held, because a worker must pick it up to complete the cancel.
-        if (refund.history().isCancelRequested()) {
-            return null;
-        }
         boolean lacksApproval = lacksApproval(refund);
         boolean disputed = Disputes.isDisputed(refund.payment.row());
         // This runs whenever a worker claims a refund, so the payment's other refunds are loaded only if a hold is

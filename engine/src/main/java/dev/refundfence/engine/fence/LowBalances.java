@@ -34,8 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LowBalances {
 
-    private static final List<WaitsFor> MERCHANT_WAITS =
+    /** What a refund waits for while the merchant's own balance is too low. */
+    public static final List<WaitsFor> MERCHANT_WAITS =
             List.of(WaitsFor.Simple.TOP_UP, new WaitsFor.Review(ReviewReason.INSUFFICIENT_BALANCE));
+
     private static final List<WaitsFor> SELLER_WAITS =
             List.of(WaitsFor.Simple.SELLER_BALANCE_LOW, new WaitsFor.Review(ReviewReason.SELLER_BALANCE_LOW));
     private static final List<WaitsFor> LOW_BALANCE_WAITS =
@@ -134,28 +136,6 @@ public final class LowBalances {
                         row.value5(),
                         row.value6(),
                         row.value7()));
-    }
-
-    /**
-     * A provider at which the merchant lacked the balance for a send of this batch after {@code since}, and has had no top-up since; null
-     * if none. A seller's balance does not count.
-     */
-    public static @Nullable String providerLackingBalance(DSLContext sql, long batchId, Instant since) {
-        return sql.select(REFUND_JOBS.PROVIDER)
-                .from(REFUND_JOBS.forceIndex("ix_refund_jobs_batch"))
-                .leftJoin(PROVIDER_CONTROLS)
-                .on(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
-                .where(
-                        REFUND_JOBS.BATCH_ID.eq(batchId),
-                        REFUND_JOBS.BATCH_STATUS.in(
-                                MERCHANT_WAITS.stream().map(WaitsFor::word).toList()))
-                .and(REFUND_JOBS.WAITING_SINCE.gt(since))
-                .and(PROVIDER_CONTROLS
-                        .TOPPED_UP_AT
-                        .isNull()
-                        .or(REFUND_JOBS.WAITING_SINCE.gt(PROVIDER_CONTROLS.TOPPED_UP_AT)))
-                .limit(1)
-                .fetchOne(REFUND_JOBS.PROVIDER);
     }
 
     private static boolean waitsForTopUp(WaitingRefunds.Group group) {

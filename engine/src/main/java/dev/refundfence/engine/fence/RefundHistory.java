@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
 public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, List<Claim> claims, Evidence evidence) {
 
     /**
-     * What the refund's provider and batch allow.
+     * What the refund's provider allows.
      *
      * @param providerPauseReason null unless sends to the provider are paused, or recovery mode is on
-     * @param changedAt when sends to the provider, or those of the batch, were last paused or resumed; null if never
+     * @param changedAt when sends to the provider were last paused or resumed; null if never
      * @param lastDataLossAt see {@link DataLossReview}; null if the database has never lost data
      */
     record Pauses(
             @Nullable String providerPauseReason,
-            BatchGate batchGate,
+
             @Nullable Instant changedAt,
             @Nullable Instant lastDataLossAt) {}
 
@@ -94,32 +94,10 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
         return evidence.unread();
     }
 
-    /** Why the refund's next send is paused, by its provider's controls or by its batch; null if it is not. */
+    /** Why the refund's next send is paused; null if it is not. */
     @Nullable
     String pauseReason() {
-        if (pauses.providerPauseReason() != null) {
-            return pauses.providerPauseReason();
-        }
-        if (pauses.batchGate() == BatchGate.PAUSED && !mayCurrentKeyHavePaid()) {
-            return "batch " + row.getBatchId() + " is paused";
-        }
-        // An unsent refund of a cancelled batch waits here until its next claim closes it.
-        return isCancelRequested() && row.getFirstSentAt() == null
-                ? "batch " + row.getBatchId() + " is cancelled"
-                : null;
-    }
-
-    /** Whether the refund is to be cancelled as soon as that is safe: its batch is cancelled, and no send can have paid it. */
-    boolean isCancelRequested() {
-        return pauses.batchGate() == BatchGate.CANCELLED && !mayCurrentKeyHavePaid();
-    }
-
-    /**
-     * Whether operators' decisions treat the refund as cancelled: it is in review, its batch is cancelled, and no send can have
-     * paid it. The batch's runner closes such a refund only a moment later, and a decision may come first.
-     */
-    public boolean isCancelledForOperators() {
-        return isCancelRequested() && row.getReviewReason() != null;
+        return pauses.providerPauseReason();
     }
 
     /** The observation with this id, which must be about this refund. */
@@ -152,8 +130,7 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
                 calls,
                 pauses.changedAt(),
                 Waits.waitOfStoppedCalls(row),
-                row.getFirstSentAt(),
-                pauses.batchGate() == BatchGate.CANCELLED);
+                row.getFirstSentAt());
     }
 
     /**

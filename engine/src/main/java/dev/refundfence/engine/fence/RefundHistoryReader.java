@@ -1,13 +1,11 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.RECOVERY_STATE;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 import static dev.refundfence.engine.schema.Tables.UNREAD_EVIDENCE;
 
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
@@ -57,11 +55,7 @@ final class RefundHistoryReader {
     static RefundHistory read(DSLContext sql, RefundJobsRecord job) {
         Record controls = controls(sql, job);
         return new RefundHistory(
-                job,
-                controls.get(DatabaseClock.NOW),
-                pauses(job, controls, batchesOf(sql, List.of(job))),
-                claims(sql, job),
-                evidence(sql, job));
+                job, controls.get(DatabaseClock.NOW), pauses(job, controls), claims(sql, job), evidence(sql, job));
     }
 
     static List<RefundHistory> readAll(DSLContext sql, List<RefundJobsRecord> jobs) {
@@ -69,7 +63,7 @@ final class RefundHistoryReader {
             return List.of();
         }
         List<Long> ids = jobs.stream().map(RefundJobsRecord::getId).toList();
-        Map<Long, Record> batches = batchesOf(sql, jobs);
+
         Map<Long, List<RefundHistory.Claim>> claims = sql.selectFrom(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.in(ids))
                 .orderBy(REFUND_ATTEMPTS.JOB_ID, REFUND_ATTEMPTS.ATTEMPT)
@@ -82,7 +76,7 @@ final class RefundHistoryReader {
             histories.add(new RefundHistory(
                     job,
                     controls.get(DatabaseClock.NOW),
-                    pauses(job, controls, batches),
+                    pauses(job, controls),
                     claims.getOrDefault(job.getId(), List.of()),
                     toEvidence(job, observations.getOrDefault(job.getId(), List.of()))));
         }
@@ -118,35 +112,16 @@ final class RefundHistoryReader {
                 .fetchSingle();
     }
 
-    private static Map<Long, Record> batchesOf(DSLContext sql, List<RefundJobsRecord> jobs) {
-        List<Long> ids = jobs.stream()
-                .map(RefundJobsRecord::getBatchId)
-                .filter(Objects::nonNull)
-                .distinct()
-                .toList();
-        return ids.isEmpty()
-                ? Map.of()
-                : sql.select(BATCHES.ID, BatchGate.OF_BATCH, BATCHES.CHANGED_AT)
-                        .from(BATCHES)
-                        .where(BATCHES.ID.in(ids))
-                        .fetchMap(BATCHES.ID, row -> row);
-    }
-
-    private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls, Map<Long, Record> batches) {
+    private static RefundHistory.Pauses pauses(RefundJobsRecord job, Record controls) {
         Instant changedAt = later(controls.get(PROVIDER_CONTROLS.CHANGED_AT), controls.get(RECOVERY_STATE.CHANGED_AT));
         // An open circuit breaker keeps a send from being retried, as a pause does, so each of its probes restarts the
         // time limit for retries. The long waits, such as that for a capture, keep their limits.
         if (isRetryingSend(job)) {
             changedAt = later(changedAt, controls.get(PROVIDER_CONTROLS.BREAKER_PROBE_AT));
         }
-        BatchGate gate = BatchGate.OPEN;
-        if (job.getBatchId() != null) {
-            Record batch = Objects.requireNonNull(batches.get(job.getBatchId()));
-            gate = LowerCaseEnum.parse(BatchGate.class, batch.get(BatchGate.OF_BATCH));
-            changedAt = later(changedAt, batch.get(BATCHES.CHANGED_AT));
-        }
+
         return new RefundHistory.Pauses(
-                pauseReason(controls), gate, changedAt, controls.get(RECOVERY_STATE.LAST_DATA_LOSS_AT));
+                pauseReason(controls), changedAt, controls.get(RECOVERY_STATE.LAST_DATA_LOSS_AT));
     }
 
     private static @Nullable String pauseReason(Record controls) {

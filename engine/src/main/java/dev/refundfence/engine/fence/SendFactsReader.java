@@ -77,10 +77,7 @@ final class SendFactsReader {
                                 ? !history.unread().isEmpty()
                                 : EvidenceApplier.hasUnevaluatedFinalOutcome(refund.history())),
                 new SendFacts.Refund(
-                        facts,
-                        Holds.lacksApproval(refund),
-                        history.wasInReview() && refund.hasWaitingProposal(),
-                        history.isCancelRequested()),
+                        facts, Holds.lacksApproval(refund), history.wasInReview() && refund.hasWaitingProposal()),
                 new PayoutFacts(
                         books,
                         own,

@@ -16,6 +16,7 @@ import dev.refundfence.engine.fence.rules.RefundTransitions;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundTransitionsRecord;
 import dev.refundfence.engine.types.ProposalStatus;
+import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
@@ -61,7 +62,7 @@ public final class Transitions {
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
             // This refund is external money to the payment's other requesters.
-            if (row.getRequestedBy() != null || row.getBatchId() != null || !payment.canLoadRefundsAsSum()) {
+            if (!(PaymentTables.requester(row) instanceof Requester.Shop) || !payment.canLoadRefundsAsSum()) {
                 payment.markForRecount();
             }
         }
@@ -108,8 +109,8 @@ public final class Transitions {
 
     /**
      * Why a refund that has just closed stays in the operators' inbox; null if it does not. For example, support asks for 30.00 at the desk,
-     * and the provider declines them an hour later. Operators need no reminder of their own rejection or decision. A batch has one
-     * item for all its unpaid lines.
+     * and the provider declines them an hour later. Operators need no reminder of their own rejection or decision. Other
+     * requesters follow up on their refunds themselves.
      */
     private static @Nullable WaitsFor followUp(LockedRefund refund, TransitionCause cause) {
         String code = refund.row.getFailureCode();
@@ -119,7 +120,7 @@ public final class Transitions {
         boolean isNewsToOperators = cause == TransitionCause.FAILED
                 || (cause == TransitionCause.CANCELLED
                         && !ProposalStatus.REJECTED.word().equals(code));
-        return isNewsToOperators && refund.row.getRequestedBy() != null && refund.row.getBatchId() == null
+        return isNewsToOperators && PaymentTables.requester(refund.row) instanceof Requester.Operator
                 ? WaitsFor.Simple.UNPAID
                 : null;
     }

@@ -10,8 +10,6 @@ import dev.refundfence.engine.types.ProposalStatus;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.StopReason;
-import dev.refundfence.refund.RefundState;
 
 /**
  * The changes of state that need no fence: those by callers, operators and new evidence. None can move a refund that a worker has claimed.
@@ -94,12 +92,7 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
-        // The refund's batch is cancelled, so report "cancelled". After "failed" the caller might request it again.
-        if (refund.history().isCancelledForOperators() && refund.state() == RefundState.MANUAL_REVIEW) {
-            row.setFailureCode(StopReason.BATCH_CANCELLED.word());
-            cancel();
-            return;
-        }
+
         if (row.getMovedMinor() != null) {
             Outflows.clearPayoutMarkOfRefund(refund.sql, row);
             row.setProviderRefundId(null);

@@ -23,6 +23,8 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. Thread-safe. */
 public final class Cancellations {
@@ -38,22 +40,38 @@ public final class Cancellations {
      * Idempotent, also after a {@link CommitUnknownException}.
      */
     public CancelAnswer cancel(RefundKey key) {
+        return cancelOrLeaveTombstone(key, "caller " + key.caller().value(), sql -> {});
+    }
+
+    /** Like {@link #cancel(RefundKey)}, for an operator. {@code action} goes to the audit log if this call cancels anything. */
+    public CancelAnswer cancel(RefundKey key, Action action) {
+        return cancelOrLeaveTombstone(key, action.operator(), sql -> OperatorActions.record(sql, action));
+    }
+
+    private CancelAnswer cancelOrLeaveTombstone(RefundKey key, String actor, Consumer<DSLContext> audit) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
-            OperationKeys.tryToTake(sql, key);
-
+            boolean isNewKey = OperationKeys.tryToTake(sql, key);
             LockedRefund refund = LockedRefund.lock(sql, key);
+            if (isNewKey || (refund != null && !refund.state().isClosed())) {
+                audit.accept(sql);
+            }
             return refund == null
                     ? TransactionResult.commit(new CancelAnswer.CancelledBeforeRequest())
-                    : cancel(
-                            refund,
-                            unsent -> CancelRule.cancel(
-                                    unsent, "caller " + key.caller().value()));
+                    : cancel(refund, actor, null);
+        });
+    }
+
+    /** Cancels a stored refund for its requester, and stores {@code code} as its failure code. Idempotent. */
+    public CancelAnswer cancelAsRequester(long jobId, String requester, String code) {
+        return transactions.run(sql -> {
+            RecoveryMode.requireOff(sql);
+            return cancel(LockedRefund.lock(sql, jobId), requester, code);
         });
     }
 
     /**
-     * Like {@link #cancel}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets no
+     * Like {@link #cancel(RefundKey)}, for an operator, and with an entry in the audit log. An unknown key is probably mistyped, and gets no
      * tombstone.
      */
     public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
@@ -67,15 +85,15 @@ public final class Cancellations {
                 OperatorActions.record(
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
-            return cancel(refund, unsent -> CancelRule.cancel(unsent, operator));
+            return cancel(refund, operator, null);
         });
     }
 
-    private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, Consumer<LockedRefund> close) {
+    private static TransactionResult<CancelAnswer> cancel(LockedRefund refund, String actor, @Nullable String code) {
         if (!CancelRule.canCancel(refund)) {
             return TransactionResult.rollBack(answerWhenNotCancellable(refund));
         }
-        close.accept(refund);
+        CancelRule.cancel(refund, actor, code);
         return TransactionResult.commit(new Cancelled(refund.status()));
     }
 

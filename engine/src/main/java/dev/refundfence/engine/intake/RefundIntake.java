@@ -193,7 +193,7 @@ public final class RefundIntake {
                 // The provider may know of a further capture, so it is asked before the balance decides anything.
                 RefusalCode unfit = payment == null ? null : balanceRefusal(payment, request);
                 AcceptAnswer stored = unfit == null
-                        ? store(sql, payment, request, Requester.SHOP, 0).value()
+                        ? store(sql, payment, request, Requester.SHOP).value()
                         : replayableRefusal(unfit, false);
                 return stored instanceof Accepted
                         ? TransactionResult.commit(stored)
@@ -210,46 +210,67 @@ public final class RefundIntake {
     }
 
     /**
-     * Accepts a batch's line in the given transaction. A refusal is not stored, so that a corrected file can use the same key. After a
-     * refusal for the daily limit, the transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another
-     * payment takes the key meanwhile.
+     * Accepts a request that was previewed ({@link #previewRefusal}), in the given transaction. Its amount is fixed, even if it asked for
+     * all that is left. A refusal is not stored, so that a corrected request can use the same key. After a refusal for the daily limit, the
+     * transaction must be rolled back. Throws a {@link DuplicateKeyException} if a refund of another payment takes the key meanwhile.
      *
-     * @param confirmedMinor the external money that somebody has confirmed in the batch's preview, in minor units
+     * @param seenMinor the external money that the requester has seen in the preview, in minor units
      */
-    public AcceptAnswer acceptBatchLine(
-            DSLContext sql, ValidRefundRequest request, Requester.Batch batch, long confirmedMinor) {
-
+    public AcceptAnswer acceptPreviewed(
+            DSLContext sql, ValidRefundRequest request, Requester requester, long seenMinor) {
         LockedPayment payment = lockPayment(sql, request);
         AcceptAnswer answer = Objects.requireNonNullElseGet(
                 replayIfStored(sql, request),
-                () -> store(sql, payment, request, batch, confirmedMinor).value());
+                () -> payment == null
+                        ? RequestValidation.unknownPayment(request)
+                        : storePreviewed(payment, request, requester, seenMinor));
         Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
         return answer;
     }
 
+    private AcceptAnswer storePreviewed(
+            LockedPayment payment, ValidRefundRequest request, Requester requester, long seenMinor) {
+        boolean isAlreadySent = findAlreadySentMinor(payment.sql, payment.row(), request.key()) != null;
+        Refused refusal =
+                findPreviewRefusal(request, payment.row(), 0, isAlreadySent ? null : balanceRefusal(payment, request));
+        if (refusal != null) {
+            return refusal;
+        }
+        RefundJobsRecord row = newRow(request, payment, requester);
+        if (!OperationKeys.tryToTake(payment.sql, request.key())) {
+            return answerForTakenKey(payment, row, request).value();
+        }
+        row.setSeenMinor(seenMinor);
+        return storeAccepted(payment, row, request, requester, isAlreadySent).value();
+    }
+
     /**
-     * Why {@link #acceptBatchLine} would now refuse a new line; null if it would not. Locks and stores nothing.
+     * Why {@link #acceptPreviewed} would now refuse a new request; null if it would not. Locks and stores nothing.
      *
-     * @param payment need not be registered yet; null if the line's payment is unknown
-     * @param earlierMinor the sum of the batch's earlier lines for the same payment
+     * @param payment need not be registered yet
+     * @param earlierMinor the sum of the requester's earlier requests for the same payment that are not stored yet
      */
-    public @Nullable Refused previewLineRefusal(
-            ValidRefundRequest request, @Nullable PaymentsRecord payment, long earlierMinor) {
-        if (payment == null) {
-            return RequestValidation.unknownPayment(request);
-        }
-        Refused invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
-        if (invalid != null) {
-            return invalid;
-        }
-        RefusalCode refusal = balanceRefusal(
+    public @Nullable Refused previewRefusal(ValidRefundRequest request, PaymentsRecord payment, long earlierMinor) {
+        RefusalCode unfit = balanceRefusal(
                 payment,
                 earlierMinor + request.amount().minor(),
                 () -> transactions.read(
                         sql -> provisionalDeductions(sql, payment, PaymentTables.readBooks(sql, payment))));
-        return refusal == null || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null)
+        boolean fits =
+                unfit == null || transactions.read(sql -> findAlreadySentMinor(sql, payment, request.key()) != null);
+        return findPreviewRefusal(request, payment, earlierMinor, fits ? null : unfit);
+    }
+
+    /** {@code unfit}: why the payment's balance does not allow the request; null if it does. */
+    private @Nullable Refused findPreviewRefusal(
+            ValidRefundRequest request, PaymentsRecord payment, long earlierMinor, @Nullable RefusalCode unfit) {
+        Refused invalid = RequestValidation.firstError(request, payment, contracts.apply(payment.getProvider()));
+        if (invalid != null) {
+            return invalid;
+        }
+        return unfit == null
                 ? limits.refuseIfAloneOverLimit(request)
-                : batchLineRefusal(refusal, payment, earlierMinor);
+                : refusalWithAmountLeft(unfit, payment, earlierMinor);
     }
 
     /** {@link AllThatIsLeft} of the payment, in minor units. The payment need not be registered yet, unless it is disputed. */
@@ -273,7 +294,7 @@ public final class RefundIntake {
     }
 
     /** Unlike {@link #replayableRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
-    private static Refused batchLineRefusal(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
+    private static Refused refusalWithAmountLeft(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
@@ -304,7 +325,7 @@ public final class RefundIntake {
             AcceptAnswer stored = replayIfStored(sql, request);
             return stored != null
                     ? stored
-                    : store(sql, payment, request, new Requester.Operator(operator), 0)
+                    : store(sql, payment, request, new Requester.Operator(operator))
                             .value();
         });
     }
@@ -316,7 +337,7 @@ public final class RefundIntake {
 
     private AcceptAnswer storeOrReplay(ValidRefundRequest request, Requester requester) {
         try {
-            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester, 0));
+            return transactions.run(sql -> store(sql, lockPayment(sql, request), request, requester));
         } catch (DuplicateKeyException taken) {
             // The key belongs to a declared earlier refund, or two late requests have raced for one tombstone.
             AcceptAnswer answer = transactions.read(sql -> replayIfStored(sql, request));
@@ -396,15 +417,12 @@ public final class RefundIntake {
     private record Sized(
             ValidRefundRequest request, @Nullable RefusalCode refusal) {}
 
-    /** A batch's line for all that is left already has the amount that its preview has shown. */
     private static Sized checkBalance(
-            LockedPayment payment, ValidRefundRequest request, Requester requester, @Nullable Long alreadySentMinor) {
-
-        boolean lacksAmount = request.all() && !(requester instanceof Requester.Batch);
+            LockedPayment payment, ValidRefundRequest request, @Nullable Long alreadySentMinor) {
         if (alreadySentMinor != null) {
-            return new Sized(lacksAmount ? request.asAll(alreadySentMinor) : request, null);
+            return new Sized(request.all() ? request.asAll(alreadySentMinor) : request, null);
         }
-        return lacksAmount ? resolveAll(payment, request) : new Sized(request, balanceRefusal(payment, request));
+        return request.all() ? resolveAll(payment, request) : new Sized(request, balanceRefusal(payment, request));
     }
 
     /** Works out the amount of a request for all that is left. A refused one gets the seen or the captured amount, for its record. */
@@ -433,39 +451,33 @@ public final class RefundIntake {
      * @param payment null if it is not registered
      */
     private TransactionResult<AcceptAnswer> store(
-            DSLContext sql,
-            @Nullable LockedPayment payment,
-            ValidRefundRequest asked,
-            Requester requester,
-            long confirmedMinor) {
+            DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest asked, Requester requester) {
 
         if (payment == null) {
             return refuseWithoutStoring(sql, asked, RequestValidation.unknownPayment(asked));
         }
 
         Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), asked.key());
-        Sized sized = checkBalance(payment, asked, requester, alreadySentMinor);
+        Sized sized = checkBalance(payment, asked, alreadySentMinor);
         ValidRefundRequest request = sized.request();
-        Refused unstored = findRefusalThatLeavesKeyFree(payment, sized, requester);
+        Refused unstored = findRefusalThatLeavesKeyFree(payment, sized);
         if (unstored != null) {
             return refuseWithoutStoring(sql, request, unstored);
         }
 
         RefundJobsRecord row = newRow(request, payment, requester);
         if (!OperationKeys.tryToTake(sql, request.key())) {
-            AcceptAnswer repeat = replayIfStored(sql, request);
-            return repeat != null ? TransactionResult.rollBack(repeat) : storeCancelled(payment, row);
+            return answerForTakenKey(payment, row, request);
         }
         if (sized.refusal() != null) {
             return storeRefusal(payment, row, requester, sized.refusal(), request.all());
         }
 
-        row.setSeenMinor(
-                requester instanceof Requester.Batch ? confirmedMinor : seenMinor(payment, request, requester));
+        row.setSeenMinor(seenMinor(payment, request, requester));
         return storeAccepted(payment, row, request, requester, alreadySentMinor != null);
     }
 
-    private @Nullable Refused findRefusalThatLeavesKeyFree(LockedPayment payment, Sized sized, Requester requester) {
+    private @Nullable Refused findRefusalThatLeavesKeyFree(LockedPayment payment, Sized sized) {
 
         PaymentsRecord row = payment.row();
         Refused invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
@@ -476,9 +488,7 @@ public final class RefundIntake {
         if (refusal == null) {
             return limits.refuseIfAloneOverLimit(sized.request());
         }
-        if (requester instanceof Requester.Batch) {
-            return batchLineRefusal(refusal, row, 0);
-        }
+
         return refusal.isStoredAsFailedRefund()
                 ? null
                 : replayableRefusal(refusal, sized.request().all());
@@ -490,8 +500,13 @@ public final class RefundIntake {
         return TransactionResult.rollBack(Objects.requireNonNullElse(replayIfStored(sql, request), refusal));
     }
 
-    /** For a request whose cancel has arrived first. */
-    private static TransactionResult<AcceptAnswer> storeCancelled(LockedPayment payment, RefundJobsRecord row) {
+    /** The request repeats a stored one, or its cancel has arrived first. It is then stored as cancelled. */
+    private static TransactionResult<AcceptAnswer> answerForTakenKey(
+            LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request) {
+        AcceptAnswer repeat = replayIfStored(payment.sql, request);
+        if (repeat != null) {
+            return TransactionResult.rollBack(repeat);
+        }
 
         Transitions.insert(payment, row, TransitionCause.CANCELLED);
         // If a send that the database has lost paid this key, operators get a case.
@@ -579,7 +594,7 @@ public final class RefundIntake {
 
     private enum Approval {
         NOT_NEEDED,
-        /** By the batch's approver, or by an operator who may act alone. A later correction of the payment voids it. */
+        /** With the request, or by an operator who may act alone. A later correction of the payment voids it. */
         GIVEN,
         AWAITED
     }
@@ -608,7 +623,7 @@ public final class RefundIntake {
         if (!isNeeded) {
             return Approval.NOT_NEEDED;
         }
-        return requester instanceof Requester.Batch batch && batch.isApproved() ? Approval.GIVEN : Approval.AWAITED;
+        return requester.isApproved() ? Approval.GIVEN : Approval.AWAITED;
     }
 
     private static void audit(

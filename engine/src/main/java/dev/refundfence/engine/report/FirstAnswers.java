@@ -1,6 +1,5 @@
 package dev.refundfence.engine.report;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -10,7 +9,6 @@ import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.StandstillCause;
-import dev.refundfence.engine.fence.BatchGate;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.sql.DatabaseFailedException;
@@ -39,10 +37,6 @@ public record FirstAnswers(Transactions transactions, Supplier<@Nullable Standst
             .where(PROVIDER_CONTROLS.PROVIDER.eq(REFUND_JOBS.PROVIDER))
             .and(DSL.or(PROVIDER_CONTROLS.SENDS_PAUSED.isTrue(), PROVIDER_CONTROLS.BREAKER_OPENED_AT.isNotNull())));
 
-    private static final Condition BATCH_IS_STOPPED = DSL.exists(DSL.selectOne()
-            .from(BATCHES)
-            .where(BATCHES.ID.eq(REFUND_JOBS.BATCH_ID), BatchGate.OF_BATCH.ne(BatchGate.OPEN.word())));
-
     /**
      * Those of the refunds that have their provider's answer, or cannot be expected to get it within {@code longestWait}. One statement.
      *
@@ -55,8 +49,7 @@ public record FirstAnswers(Transactions transactions, Supplier<@Nullable Standst
                 : DSL.or(
                         REFUND_JOBS.NEXT_RUN_AT.gt(DatabaseClock.nowPlus(longestWait)),
                         SENDS_ARE_STOPPED,
-                        RecoveryMode.IS_ON,
-                        BATCH_IS_STOPPED);
+                        RecoveryMode.IS_ON);
         Condition isNotSentSoon = REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(isSendPutOff);
         // A refund that has ended, is in review or is held has no next run.
         Condition isOver =

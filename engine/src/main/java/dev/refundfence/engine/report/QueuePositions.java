@@ -34,7 +34,7 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
     public static final int MAX_POSITION = 10_000;
 
     /**
-     * A refund's place among its caller's single or bulk refunds at the same provider account, or among those of its batch.
+     * A refund's place among its caller's single or bulk refunds at the same provider account.
      *
      * @param position 1 for the next to be sent; at most {@link #MAX_POSITION}
      * @param expectedSendAt by the database's clock; null if sends are paused or stopped by the circuit breaker, if the provider is not
@@ -73,7 +73,6 @@ public record QueuePositions(Transactions transactions, Function<String, @Nullab
                         REFUND_JOBS.PROVIDER_ACCOUNT.eq(row.getProviderAccount()),
                         REFUND_JOBS.LANE.eq(row.getLane()),
                         REFUND_JOBS.CALLER.eq(row.getCaller()),
-                        REFUND_JOBS.QUEUE_BATCH_ID.eq(row.getQueueBatchId()),
                         REFUND_JOBS
                                 .DUE_AT
                                 .lt(row.getDueAt())

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.review;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
@@ -199,17 +197,7 @@ final class DecisionFactsReader {
         LockedPayment sameId = LockedPayment.lock(sql, to.value(), payment.getPaymentId());
         return new MoveRules.Facts(
                 VisibleCallers.isVisible(to.value()),
-                sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway(),
-                sql.fetchExists(
-                        BATCH_VERDICTS
-                                .forceIndex("ix_batch_verdicts_payment")
-                                .join(BATCHES)
-                                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID)),
-                        BATCH_VERDICTS.PAYMENT_ID.eq(payment.getPaymentId()),
-                        BATCH_VERDICTS.WAITING_AT.isNotNull(),
-                        BATCHES.CALLER.eq(payment.getCaller()),
-                        BATCHES.STARTED_AT.isNotNull(),
-                        BATCHES.ENDED_AT.isNull()));
+                sameId != null && !PaymentTables.toPayment(sameId.row()).isMovedAway());
     }
 
     /** Whether the account has a refund whose payment is still unknown, and which a payment read at {@code askedAt} may have missed. */
@@ -261,7 +249,6 @@ final class DecisionFactsReader {
                 row.getId(),
                 row.getAttempt(),
                 Jobs.amount(row),
-                history.isCancelledForOperators(),
                 CancelRule.canCancel(history, books.unreversedOutflowsOf(books.refund(row.getId()))),
                 row.getReviewReason(),
                 history.reviewReasonOfLastRefusal(),

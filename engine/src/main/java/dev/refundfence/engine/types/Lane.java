@@ -18,7 +18,7 @@ public enum Lane implements LowerCaseEnum {
     RESEND(4),
     /** The send of a refund that is not {@link #BULK}. */
     SINGLE(4),
-    /** The send of a batch's refund, or of one whose request said that it is bulk. */
+    /** The send of a refund whose request said that it is bulk. */
     BULK(1),
     /** The poll of a refund that is pending at its provider. */
     POLL(1),

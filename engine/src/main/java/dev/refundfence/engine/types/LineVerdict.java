@@ -3,17 +3,13 @@ package dev.refundfence.engine.types;
 import dev.refundfence.core.LowerCaseEnum;
 
 /**
- * The result of checking one line. A payable line can still become {@code KNOWN} or {@code REFUSED} later, when it is
- * turned into a refund.
+ * The result of checking one line. A payable line can still become {@code KNOWN}, {@code WITHDRAWN} or {@code REFUSED} later.
  */
 public enum LineVerdict implements LowerCaseEnum {
     /** The line will be paid. */
     READY,
-    /**
-     * The line may be a repeat, as when a file is exported again with new keys, and its code says why. It is paid only if the batch's start
-     * confirms such lines, and is otherwise refused.
-     */
-    LOOKS_REPEATED,
+    /** The line has warnings. It is paid if the batch's start confirms all of them, and is refused otherwise. */
+    NEEDS_CONFIRMATION,
     /** A refund with the line's values exists already, under its key or a successor of that. The batch leaves that refund as it is. */
     KNOWN,
     /** An earlier line of the file has the same key and values, so this line is skipped. */
@@ -22,6 +18,8 @@ public enum LineVerdict implements LowerCaseEnum {
     ALREADY_REFUNDED,
     /** The line's status in the export is not one to refund, such as that of a failed attempt to pay. Nothing is owed for it. */
     LEFT_OUT,
+    /** The caller or an operator has cancelled the line's key. No file can pay it any more. */
+    WITHDRAWN,
     /** The line will not be paid. Its message says how to fix it. */
     REFUSED;
 
@@ -32,6 +30,6 @@ public enum LineVerdict implements LowerCaseEnum {
 
     /** Whether the line can become a refund of the batch. */
     public boolean isPayable() {
-        return this == READY || this == LOOKS_REPEATED;
+        return this == READY || this == NEEDS_CONFIRMATION;
     }
 }

@@ -14,6 +14,11 @@ public sealed interface Requester {
     @Nullable
     String operatorName();
 
+    /** Whether its requests come with an approver's approval. */
+    default boolean isApproved() {
+        return false;
+    }
+
     /** The calling service. All of its single requests have this one requester. */
     record Shop() implements Requester {
 

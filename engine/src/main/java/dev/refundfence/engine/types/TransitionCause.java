@@ -24,7 +24,7 @@ public enum TransitionCause implements LowerCaseEnum {
     REVIEW,
     /** The database has lost data, so an operator must decide whether the refund is still to be sent. */
     DATA_LOSS,
-    /** The refund or its batch was cancelled, or an operator rejected it. No send can have paid it. */
+    /** The refund was cancelled, or an operator rejected it. No send can have paid it. */
     CANCELLED,
     /** During a review the provider reported something new, or the payment changed so that the review's cause is gone. */
     REOPENED,

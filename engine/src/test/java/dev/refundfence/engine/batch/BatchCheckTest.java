@@ -38,6 +38,7 @@ import dev.refundfence.refund.RefundState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -103,7 +104,7 @@ class BatchCheckTest {
                         tuple(LineVerdict.REFUSED, "exceeds_refundable"),
                         tuple(LineVerdict.REFUSED, "payment_conflict"),
                         tuple(LineVerdict.REFUSED, "payment_unknown"),
-                        tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid"),
+                        tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid"),
                         tuple(LineVerdict.DUPLICATE, null),
                         tuple(LineVerdict.REFUSED, "key_repeated"),
                         tuple(LineVerdict.REFUSED, "key_repeated"));
@@ -330,7 +331,7 @@ class BatchCheckTest {
                         shop.start(id, Actor.operator("stranger")),
                         shop.start(id, CALLER),
                         shop.start(id, Actor.caller(new Caller("kiosk"))),
-                        shop.batches.start(id, BOB, "another digest", false)))
+                        shop.batches.start(id, BOB, "another digest", Set.of())))
                 .extracting(answer -> ((Batches.Answer.Refused) answer).reason().word())
                 .containsExactly("own_batch", "not_allowed", "approval_required", "not_found", "digest_differs");
         shop.runAndSend();
@@ -363,7 +364,8 @@ class BatchCheckTest {
 
         assertThat(shop.lines(second))
                 .extracting(LineResult::verdict)
-                .containsExactly(LineVerdict.LOOKS_REPEATED, LineVerdict.READY, LineVerdict.READY, LineVerdict.READY);
+                .containsExactly(
+                        LineVerdict.NEEDS_CONFIRMATION, LineVerdict.READY, LineVerdict.READY, LineVerdict.READY);
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -173,12 +174,12 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     Batches.Answer start(long id, Actor by) {
-        return batches.start(id, by, batch(id).digest(), false);
+        return batches.start(id, by, batch(id).digest(), Set.of());
     }
 
-    /** Starts the batch with the lines that look repeated. */
+    /** Starts the batch and confirms every warning. */
     Batches.Answer confirm(long id, Actor by) {
-        return batches.start(id, by, batch(id).digest(), true);
+        return batches.start(id, by, batch(id).digest(), Set.of(LineWarning.values()));
     }
 
     Batch batch(long id) {

@@ -118,7 +118,7 @@ class BatchReadsTest {
                 .containsExactly(
                         tuple(LineVerdict.ALREADY_REFUNDED, null),
                         tuple(LineVerdict.REFUSED, "exceeds_refundable"),
-                        tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid"),
+                        tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid"),
                         tuple(LineVerdict.READY, null));
         assertThat(requests).hasSize(4);
     }

@@ -243,7 +243,7 @@ class BatchRunTest {
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
         assertThat(shop.batch(id).endedAt()).isNotNull();
         assertThat(shop.lines(shop.checked(ANN, tickets(12))))
-                .filteredOn(line -> LineResult.KEY_ENDED_UNPAID.equals(line.code()))
+                .filteredOn(line -> "key_ended_unpaid".equals(line.code()))
                 .hasSize(9);
     }
 
@@ -300,13 +300,13 @@ class BatchRunTest {
         shop.runWithoutSends();
         sent.forEach(job -> takeTurns(job, 4, "10 MINUTE"));
         assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 2), entry(CANCELLED, 1));
-        assertThat(shop.reports.countMayStillBePaid(id)).isEqualTo(2);
+        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(2);
 
         shop.provider.carryOut(lost.getFirst());
         sent.forEach(job -> takeTurns(job, 2, "30 MINUTE"));
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(FAILED, 1), entry(CANCELLED, 1));
-        assertThat(shop.reports.countMayStillBePaid(id)).isZero();
+        assertThat(shop.reports.countOpenRefunds(id)).isZero();
         assertThat(shop.sends()).isEqualTo(2);
     }
 

@@ -53,7 +53,7 @@ class OccasionKeysTest {
                             line(key("parking", "pi_1", null), whole, 600L)));
 
             var again = tuple(LineVerdict.REFUSED, LineResult.OCCASION_REFUNDED);
-            var payable = tuple(LineVerdict.LOOKS_REPEATED, "may_be_paid");
+            var payable = tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid");
             assertThat(shop.lines(second))
                     .extracting(LineResult::verdict, LineResult::code)
                     .containsExactly(again, again, again, again, payable, payable);

@@ -24,6 +24,7 @@ import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ReportedRefund;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,9 +41,9 @@ class RepeatedLinesTest {
     void an_order_that_is_listed_three_times_is_paid_once_and_the_other_lines_stay_in_the_inbox() {
         long id = shop.checked(CALLER, List.of(attempt("a"), attempt("b"), attempt("c")));
         assertThat(shop.reports.preview(id).totals())
-                .extracting(
-                        Total::lines, Total::payments, Total::repeatedLines, Total::repeatedMinor, Total::repeatsInFile)
-                .containsExactly(tuple(3, 1, 2, 4_000L, 2));
+                .extracting(Total::lines, Total::payments, Total::warned)
+                .containsExactly(
+                        tuple(3, 1, List.of(new BatchReports.WarnedLines(Set.of(LineWarning.REPEATS_LINE), 2, 4_000))));
 
         shop.start(id, CALLER);
         assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Done.class);

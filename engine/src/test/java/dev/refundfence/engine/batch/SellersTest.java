@@ -327,8 +327,8 @@ class SellersTest {
     }
 
     private LineResult checkLineForAll(String key) {
-        var line = new BatchLine.Request(
-                new OperationKey(key), "order-1", null, "EUR", payment(1, CLUB), null, Map.of(), Map.of());
+        var line =
+                new BatchLine.Request(new OperationKey(key), "order-1", null, "EUR", payment(1, CLUB), null, Map.of());
         return fixture.lines(fixture.checked(BatchFixture.CALLER, List.of(line)))
                 .getFirst();
     }

@@ -47,7 +47,7 @@ final class History {
                 .findFirst()
                 .orElse(null);
         return new RefundFacts(
-                calls.getLast().kind(), firstSentAt, calls, null, ClaimFacts.waitBefore(calls), firstSentAt, false);
+                calls.getLast().kind(), firstSentAt, calls, null, ClaimFacts.waitBefore(calls), firstSentAt);
     }
 
     private Attempt next() {

@@ -195,7 +195,7 @@ class RefundIntakeTest {
         var terms = new Requester.Batch(1, "ann", true);
         var line = StoreFixture.request(payment, 3_000);
 
-        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptBatchLine(sql, line, terms, 0));
+        AcceptAnswer answer = store.transactions.read(sql -> store.acceptances.acceptPreviewed(sql, line, terms, 0));
 
         assertThat(((Accepted) answer).refund().waitsFor()).isEqualTo("held_disputed");
     }

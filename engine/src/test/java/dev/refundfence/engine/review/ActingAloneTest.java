@@ -300,7 +300,7 @@ class ActingAloneTest {
 
         var line = StoreFixture.request(payment, 100);
 
-        assertThat(brief(store.transactions.read(sql -> intake.acceptBatchLine(sql, line, terms, 0))))
+        assertThat(brief(store.transactions.read(sql -> intake.acceptPreviewed(sql, line, terms, 0))))
                 .isEqualTo(WAITS);
         assertThat(resolutions.propose(desk.proposal(desk.inReview(), CONFIRM_NOTHING_MOVED), DecisionMode.BULK))
                 .isInstanceOf(ResolutionAnswer.AwaitingApproval.class);

@@ -10,16 +10,15 @@ import java.util.Locale;
  */
 public enum StopReason implements LowerCaseEnum {
     /**
-     * We must look the refund up before sending it: the provider has reported something new about it, it may have forgotten the
-     * idempotency key of an earlier send, or the refund's batch was cancelled after a send.
+     * We must look the refund up before sending it: the provider has reported something new about it, or it may have forgotten the
+     * idempotency key of an earlier send.
      */
     LOOK_UP_FIRST,
     /** This instance is not configured for the refund's provider or account. Another instance may be. */
     WRONG_ACCOUNT,
     /** Sends to the provider are paused, or recovery mode is on. */
     PAUSED,
-    /** The uploaded file that this refund came from was cancelled. The refund's earlier sends paid nothing, and it is not sent again. */
-    BATCH_CANCELLED,
+
     /** Lost disputes have taken the whole payment. */
     DISPUTE_LOST,
     /** The refund needs an operator's approval, and has none that matches its present details. */

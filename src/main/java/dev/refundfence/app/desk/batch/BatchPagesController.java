@@ -20,6 +20,7 @@ import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.Batches.Answer;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.types.BatchPauseReason;
@@ -29,6 +30,7 @@ import dev.refundfence.engine.types.WaitsFor;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -149,7 +151,7 @@ class BatchPagesController {
                         && providerControls.get(provider).sendsPaused())
                 .toList();
         if (batch.state() == BatchState.CANCELLED) {
-            page.addObject("mayStillBePaid", reports.countMayStillBePaid(batch.id()));
+            page.addObject("mayStillBePaid", reports.countOpenRefunds(batch.id()));
         }
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
         return page.addObject(
@@ -170,14 +172,17 @@ class BatchPagesController {
                 .addObject(
                         "withoutRepeats",
                         preview.totals().stream()
-                                .map(total -> total.withoutRepeats().amount())
+                                .map(total -> total.confirming(Set.of()).amount())
                                 .toList())
                 .addObject(
                         "payments",
                         preview.totals().stream().mapToInt(Total::payments).sum())
                 .addObject(
                         "repeatsInFile",
-                        preview.totals().stream().mapToInt(Total::repeatsInFile).sum())
+                        preview.totals().stream()
+                                .mapToInt(total -> total.withWarning(LineWarning.REPEATS_LINE)
+                                        .lines())
+                                .sum())
                 .addObject("duration", preview.duration())
                 .addObject("limitLeft", preview.dailyLimitLeft())
                 .addObject(
@@ -188,7 +193,7 @@ class BatchPagesController {
                         preview.lines().entrySet().stream()
                                 .collect(
                                         Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
-                .addObject("repeated", reports.lines(id, LineVerdict.LOOKS_REPEATED, 0, PREVIEWED_LINES))
+                .addObject("repeated", reports.lines(id, LineVerdict.NEEDS_CONFIRMATION, 0, PREVIEWED_LINES))
                 .addObject("refused", reports.lines(id, LineVerdict.REFUSED, 0, PREVIEWED_LINES))
                 .addObject("ready", reports.lines(id, LineVerdict.READY, 0, PREVIEWED_LINES / 2));
     }
@@ -230,7 +235,8 @@ class BatchPagesController {
         }
         return redirectWithNotice(
                 id,
-                batches.start(id, Actor.operator(user.name()), digest, payRepeats),
+                batches.start(
+                        id, Actor.operator(user.name()), digest, payRepeats ? Set.of(LineWarning.values()) : Set.of()),
                 message("batch.approved"),
                 redirect);
     }
@@ -302,7 +308,7 @@ class BatchPagesController {
     @CallerScoped
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
         return progressPage("batch-cancel", findOrThrow(id), user)
-                .addObject("mayStillBePaid", reports.countMayStillBePaid(id));
+                .addObject("mayStillBePaid", reports.countOpenRefunds(id));
     }
 
     /**

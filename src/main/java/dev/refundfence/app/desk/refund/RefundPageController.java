@@ -6,7 +6,7 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskRequests;
 import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.operator.CallerScoped;
-import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.refund.CancelAnswer;
 import java.time.Instant;
 import java.util.Map;
@@ -26,12 +26,12 @@ public class RefundPageController {
 
     private final RefundViewModels views;
     private final RefundPage page;
-    private final Cancellations cancellations;
+    private final Withdrawals withdrawals;
 
-    RefundPageController(RefundViewModels views, RefundPage page, Cancellations cancellations) {
+    RefundPageController(RefundViewModels views, RefundPage page, Withdrawals withdrawals) {
         this.views = views;
         this.page = page;
-        this.cancellations = cancellations;
+        this.withdrawals = withdrawals;
     }
 
     /** {@code seen} is the time of the newest timeline event that the user saw before. Later events are marked as new. */
@@ -63,7 +63,7 @@ public class RefundPageController {
     @CallerScoped
     String cancel(
             @RequestParam String caller, @RequestParam String key, CurrentUser user, RedirectAttributes redirect) {
-        CancelAnswer answer = cancellations.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
+        CancelAnswer answer = withdrawals.cancelAsOperator(RefundViewModels.parseKey(caller, key), user.name());
         if (answer instanceof CancelAnswer.Cancelled) {
             Notice.flashSuccess(redirect, message("refund.was_cancelled"));
         } else {

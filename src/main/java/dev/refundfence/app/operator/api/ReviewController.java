@@ -8,8 +8,8 @@ import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.db.PageCursor;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -59,19 +59,15 @@ class ReviewController {
     private final WorkList workList;
     private final RefundQueries refunds;
     private final ReviewService service;
-    private final Cancellations cancellations;
+    private final Withdrawals withdrawals;
 
     ReviewController(
-            Reviews reviews,
-            WorkList workList,
-            RefundQueries refunds,
-            ReviewService service,
-            Cancellations cancellations) {
+            Reviews reviews, WorkList workList, RefundQueries refunds, ReviewService service, Withdrawals withdrawals) {
         this.reviews = reviews;
         this.workList = workList;
         this.refunds = refunds;
         this.service = service;
-        this.cancellations = cancellations;
+        this.withdrawals = withdrawals;
     }
 
     record ListedReview(@JsonUnwrapped OpenReview review, String version) {}
@@ -146,7 +142,7 @@ class ReviewController {
     @CallerScoped
     RefundResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
         RefundKey key = parseRefundKey(caller, operationKey);
-        return switch (cancellations.cancelAsOperator(key, operator.getName())) {
+        return switch (withdrawals.cancelAsOperator(key, operator.getName())) {
             case CancelAnswer.Cancelled cancelled -> getRefund(caller, operationKey);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(OperatorProblem.ALREADY_BEGUN, "the provider may have paid this refund");

@@ -75,7 +75,8 @@ class BatchPagesTest {
                 null,
                 null,
                 Map.of(),
-                Map.of("reverse_transfer", false));
+                Map.of("reverse_transfer", false),
+                BatchLine.ExportFacts.NONE);
         var file = new BatchUploads.FileInfo(
                 StoreFixture.SHOP,
                 "ann",

@@ -16,6 +16,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
@@ -33,7 +34,6 @@ import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.AloneLimits;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentIntake;
 import dev.refundfence.engine.intake.RefundRequests;
@@ -161,7 +161,7 @@ final class ReviewApiFixture implements AutoCloseable {
                     beans.registerBean(
                             PersonalContent.class, () -> new PersonalContent(transactions, Duration.ofDays(540)));
                     beans.registerBean(Reviews.class, () -> new Reviews(transactions));
-                    beans.registerBean(Cancellations.class, () -> new Cancellations(transactions));
+                    beans.registerBean(Withdrawals.class, () -> new Withdrawals(transactions));
                     beans.registerBean(WorkList.class, () -> new WorkList(transactions));
 
                     beans.registerBean(LowBalances.class, () -> new LowBalances(transactions));

@@ -22,12 +22,11 @@ import org.jspecify.annotations.Nullable;
  * @param action what the current claim is for
  * @param firstSentAt when the first send under the present idempotency key began; null if none has
  * @param calls all claims under that key, oldest first; the last is the current one, with its call's outcome already recorded
- * @param pauseChangedAt when sends to the provider, or those of the refund's batch, were last paused or resumed, or, for a send that
+ * @param pauseChangedAt when sends to the provider were last paused or resumed, or, for a send that
  *     is being retried, when the provider's circuit breaker last probed; null if never
  * @param waitBefore why and since when the refund's calls had been failing to reach the provider when the current claim began; null if the
  *     refund was not waiting
  * @param firstSentUnderAnyKeyAt as {@code firstSentAt}, but a new idempotency key does not reset it
- * @param isBatchCancelled whether the refund is a line of a batch that was cancelled
  */
 public record RefundFacts(
         NextAction action,
@@ -35,8 +34,7 @@ public record RefundFacts(
         List<Call> calls,
         @Nullable Instant pauseChangedAt,
         @Nullable Wait waitBefore,
-        @Nullable Instant firstSentUnderAnyKeyAt,
-        boolean isBatchCancelled) {
+        @Nullable Instant firstSentUnderAnyKeyAt) {
 
     public RefundFacts {
         calls = List.copyOf(calls);
@@ -202,17 +200,6 @@ public record RefundFacts(
         return maySendHaveMovedMoney(contract)
                 && firstSentAt != null
                 && !firstSentAt.plus(contract.resendWindow()).isAfter(now);
-    }
-
-    /**
-     * Whether look-ups alone must settle a send that may have paid, because a resend would pay a line of a cancelled batch. False where
-     * they cannot: at Adyen only a resend reveals the outcome.
-     */
-    boolean mustLookUpInsteadOfResending(ProviderContract contract) {
-        return isBatchCancelled
-                && !undeclinedSendsThatMayHaveArrived().isEmpty()
-                && contract.lookup().findsWithoutId()
-                && calls.stream().noneMatch(call -> call.stopReason() == StopReason.NO_LOOK_UP);
     }
 
     /** The latest consecutive look-ups that returned no refund, oldest first. */

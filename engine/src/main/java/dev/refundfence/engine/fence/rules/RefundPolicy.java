@@ -89,11 +89,7 @@ public final class RefundPolicy {
     }
 
     private Decision decideOnOutcome(ProviderOutcome outcome) {
-        if ((outcome instanceof NotFound || outcome instanceof Declined)
-                && facts.isLatestCallNotFound()
-                && facts.mustLookUpInsteadOfResending(contract)) {
-            return onSendOfCancelledBatchNotFound();
-        }
+
         return switch (outcome) {
             // A success that matches the request is final, even if other sends are still unanswered.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
@@ -109,19 +105,6 @@ public final class RefundPolicy {
             // Money moved or will move, but not as requested: an operator must decide what to record.
             case Mismatch mismatch -> review(ReviewReason.AMOUNT_MISMATCH, "not as requested: " + mismatch.what());
         };
-    }
-
-    /**
-     * For example, Stripe's gateway answers a send of 45.00 with 502, and the batch is cancelled. The request may still reach Stripe for an
-     * hour. If look-ups after that hour find nothing, the refund fails unpaid.
-     */
-    private Decision onSendOfCancelledBatchNotFound() {
-        AbsenceCheck absence = AbsenceCheck.afterLatestArrival(facts, contract);
-        return absence.isConfirmed()
-                ? new Fail(StopReason.BATCH_CANCELLED.word())
-                : lookUpAfter(
-                        absence.untilNextLookUp(now),
-                        "its batch was cancelled, so it is not sent again, but its send may still arrive");
     }
 
     private Decision onPending(Pending pending) {

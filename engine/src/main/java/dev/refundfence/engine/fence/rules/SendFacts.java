@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * database's.
  *
  * @param contract null if this process is not configured for the refund's provider and account
- * @param pause why sends to the provider, or those of the refund's batch, are paused; null if they are not
+ * @param pause why sends to the provider are paused; null if they are not
  */
 public record SendFacts(
         Instant now,
@@ -36,8 +36,6 @@ public record SendFacts(
      *
      * @param lacksApproval whether it needs an approval and has none
      * @param hasWaitingProposal whether an operator's decision about it awaits a second operator
-     * @param cancelRequested whether its batch is cancelled, and no send can have paid it
      */
-    public record Refund(
-            RefundFacts history, boolean lacksApproval, boolean hasWaitingProposal, boolean cancelRequested) {}
+    public record Refund(RefundFacts history, boolean lacksApproval, boolean hasWaitingProposal) {}
 }

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.fence.rules;
 
-import static dev.refundfence.provider.StopReason.BATCH_CANCELLED;
 import static dev.refundfence.provider.StopReason.CAPTURED_LESS;
 import static dev.refundfence.provider.StopReason.CAPTURE_ENDED;
 import static dev.refundfence.provider.StopReason.DECISION_UNAPPROVED;
@@ -73,8 +72,6 @@ public final class SendRules {
         onAnyCall(LOOK_UP_FIRST,          SendRules::hasUnreadEvidence,       "new evidence has not been evaluated yet"),
         onAnyCall(WRONG_ACCOUNT,          SendRules::isAccountNotConfigured,  "this instance is not configured for the account"),
         onSend(PAUSED,                    SendRules::pauseNote),
-        onSend(BATCH_CANCELLED,           SendRules::isSentButBatchCancelled, "its batch was cancelled"),
-        onSend(LOOK_UP_FIRST,             SendRules::isResendAfterCancel,     "its batch was cancelled, so it is not sent again"),
 
         // Two findings of the payment's read come early, because they make the checks of our own records pointless.
         onRead(PAYMENT_CURRENCY_DIFFERS,  SendRules::currencyDiffersNote),
@@ -138,7 +135,6 @@ public final class SendRules {
             case EXCEEDS_REFUNDABLE -> Effect.REVIEW_UNLESS_SENT.then(ReviewReason.EXCEEDS_REFUNDABLE);
 
             case DISPUTE_LOST -> Effect.FAIL.then(ReviewReason.PAYMENT_DISPUTED);
-            case BATCH_CANCELLED -> Effect.FAIL.then(ReviewReason.FIX_AND_RESEND);
             case PAYMENT_CURRENCY_DIFFERS -> Effect.FAIL.then(ReviewReason.AMOUNT_MISMATCH);
         };
     }
@@ -228,14 +224,6 @@ public final class SendRules {
 
     private static @Nullable String pauseNote(SendFacts facts) {
         return facts.pause() == null ? null : "paused: " + facts.pause();
-    }
-
-    private static boolean isSentButBatchCancelled(SendFacts facts) {
-        return facts.refund().cancelRequested() && facts.payout().refund().sent();
-    }
-
-    private static boolean isResendAfterCancel(SendFacts facts) {
-        return facts.refund().history().mustLookUpInsteadOfResending(contract(facts));
     }
 
     private static @Nullable String currencyDiffersNote(PayoutFacts facts) {

@@ -20,9 +20,8 @@ public final class MoveRules {
      *
      * @param isVisible whether the operator may see the caller that gets the payment
      * @param isIdTaken whether that caller has a payment of the same id
-     * @param hasWaitingLine whether a started batch has a line for the payment that is not a refund yet
      */
-    public record Facts(boolean isVisible, boolean isIdTaken, boolean hasWaitingLine) {}
+    public record Facts(boolean isVisible, boolean isIdTaken) {}
 
     /** Whether no refund was sent or paid, and all money that has left the payment is known from its provider. */
     static boolean isNothingSent(PaymentBooks books) {
@@ -52,10 +51,7 @@ public final class MoveRules {
         if (move.isIdTaken()) {
             return new Refused(Obstacle.NOT_APPLICABLE, "that caller has a payment of this id already");
         }
-        if (move.hasWaitingLine()) {
-            return new Refused(
-                    Obstacle.NOT_APPLICABLE, "a batch is about to refund this payment; cancel that batch first");
-        }
+
         return null;
     }
 }

@@ -19,7 +19,7 @@ public record RefundUnderReview(
         long id,
         long attempt,
         Money amount,
-        boolean cancelRequested,
+
         boolean canCancel,
         @Nullable ReviewReason reviewReason,
         @Nullable ReviewReason reviewReasonOfLastRefusal,

@@ -42,8 +42,7 @@ public sealed interface ResolutionAnswer extends DecisionStep {
         PAYMENT_DISPUTED,
         /** Before a bank transfer we fetch the payment from its provider. That failed, or contradicts what the caller registered. */
         PAYMENT_UNREAD,
-        /** The refund's batch is cancelled. */
-        CANCEL_REQUESTED,
+
         /** Our last request to pay the refund may still be executed, or we must ask the provider about the refund before rejecting it. */
         TOO_EARLY,
         /** The provider must be asked about the refund first, because our request to pay it may have been executed since we last asked. */

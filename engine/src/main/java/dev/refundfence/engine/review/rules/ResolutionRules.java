@@ -167,7 +167,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         () -> sendRules().refusalToEndUnpaid());
             case SEND_AGAIN, SEND_WITHOUT_REVERSAL ->
                 firstRefusal(
-                        this::refusalIfCancelled,
                         () -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund())),
                         () -> resolution == Resolution.SEND_AGAIN
                                 ? sendRules().refusalToResend()
@@ -178,7 +177,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                         () -> facts.isTransferConfirmed()
                                 ? null
                                 : firstRefusal(
-                                        this::refusalIfCancelled,
                                         () -> refusalByGate(PayoutFacts.ofRecords(
                                                 facts.booksOfManualPayout(),
                                                 facts.reviewed().id(),
@@ -250,14 +248,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return !facts.reviewed().hasUnreadEvidence()
                 ? null
                 : new Refused(Obstacle.REVIEW_CHANGED, "look again: new evidence has not been evaluated yet");
-    }
-
-    private @Nullable Refused refusalIfCancelled() {
-        return facts.reviewed().cancelRequested()
-                ? new Refused(
-                        Obstacle.CANCEL_REQUESTED,
-                        "its batch is cancelled: book it if the provider has paid it, and otherwise end it with confirm_nothing_moved")
-                : null;
     }
 
     /** Why the gate stops a manual payout with these facts; null if it does not. */

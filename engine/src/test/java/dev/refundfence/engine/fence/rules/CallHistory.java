@@ -16,7 +16,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of one refund, oldest first; the last is the current one. Times are seconds after {@link #START}. */
-record CallHistory(List<Call> calls, boolean isBatchCancelled) {
+record CallHistory(List<Call> calls) {
 
     static final Instant START = Instant.parse("2026-11-30T12:00:00Z");
 
@@ -24,7 +24,7 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
     private static final @Nullable String NO_RESULT = null;
 
     static CallHistory begin() {
-        return new CallHistory(List.of(), false);
+        return new CallHistory(List.of());
     }
 
     static Instant at(double seconds) {
@@ -62,7 +62,7 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
                 case "no-look-up" -> history.stopped(RECONCILE, seconds, StopReason.NO_LOOK_UP);
                 case "claim-send" -> history.claimOnly(SEND, seconds);
                 case "claim-look-up" -> history.claimOnly(RECONCILE, seconds);
-                case "cancel-batch" -> new CallHistory(history.calls, true);
+
                 default -> throw new IllegalArgumentException("no such step: " + step);
             };
         }
@@ -73,7 +73,7 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
     private CallHistory stopped(NextAction kind, double seconds, StopReason reason) {
         List<Call> longer = new ArrayList<>(calls);
         longer.add(new Call(new Attempt(calls.size() + 1L), kind, at(seconds), null, null, reason));
-        return new CallHistory(List.copyOf(longer), isBatchCancelled);
+        return new CallHistory(List.copyOf(longer));
     }
 
     private static @Nullable String outcome(String word) {
@@ -89,7 +89,7 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
                 calledAt,
                 outcome == null ? null : LowerCaseEnum.parse(OutcomeKind.class, outcome),
                 null));
-        return new CallHistory(List.copyOf(longer), isBatchCancelled);
+        return new CallHistory(List.copyOf(longer));
     }
 
     RefundFacts facts() {
@@ -104,12 +104,6 @@ record CallHistory(List<Call> calls, boolean isBatchCancelled) {
                 .findFirst()
                 .orElse(null);
         return new RefundFacts(
-                calls.getLast().kind(),
-                firstSentAt,
-                calls,
-                pauseChangedAt,
-                ClaimFacts.waitBefore(calls),
-                firstSentAt,
-                isBatchCancelled);
+                calls.getLast().kind(), firstSentAt, calls, pauseChangedAt, ClaimFacts.waitBefore(calls), firstSentAt);
     }
 }

@@ -426,30 +426,6 @@ enum PolicyRow {
             """
             a false line, days later | send 0 declined, look-up 900000 not_found, look-up 900300 not_found | unknown | usual | 900301 | reschedule reconcile 2.0s
             """),
-    CANCELLED_BATCH_AWAITS_ARRIVAL(
-            "NotFound or Declined",
-            "a send of a cancelled batch is open, and look-ups can find it: no resend, but look-ups after `max-in-flight`",
-            "reschedule reconcile",
-            """
-            the send may still arrive | send 0 unknown, cancel-batch 1, look-up 61 not_found, look-up 361 not_found | not_found | usual | 362 | reschedule reconcile 3298.0s
-            it may not show yet       | send 0 unknown, cancel-batch 1, look-up 3660 not_found, look-up 3960 not_found | not_found | usual | 3961 | reschedule reconcile 300.0s
-            """),
-    CANCELLED_BATCH_NEVER_ARRIVED(
-            "NotFound or Declined",
-            "the same, and absence is confirmed by look-ups that began after `max-in-flight` and `visibility-delay`",
-            "fail batch_cancelled",
-            """
-            the request was lost | send 0 unknown, cancel-batch 1, look-up 3661 not_found, look-up 3961 not_found | not_found | usual | 3962 | fail batch_cancelled
-            nothing promised     | send 0 unknown, cancel-batch 1, look-up 3661 not_found, look-up 3961 not_found | not_found | nothing | 3962 | fail batch_cancelled
-            after a refusal      | send 0 declined, send 10 unknown, cancel-batch 11, look-up 3671 not_found, look-up 3971 not_found | no_money | usual | 3972 | fail batch_cancelled
-            """),
-    CANCELLED_BATCH_RESEND(
-            "Unknown",
-            "a send of a cancelled batch is open, and only a resend can tell its outcome",
-            "reschedule send",
-            """
-            no look-up exists            | send 0 unknown, cancel-batch 1, look-up 60 unknown | unknown | blind | 61 | reschedule send 1.0s
-            """),
     LAST_LOOK_UP(
             "Any that leads to review",
             "a send got no answer, and no look-up has begun since `max-in-flight` ended: the review waits for that look-up",

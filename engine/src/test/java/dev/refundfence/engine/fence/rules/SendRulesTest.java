@@ -153,14 +153,13 @@ class SendRulesTest {
                         : List.of(),
                 null,
                 null,
-                null,
-                false);
+                null);
         return new SendFacts(
                 NOW,
                 Archetype.WEBHOOK_ONLY.contract(),
                 facts.contains("paused") ? "dispute_lost" : null,
                 new SendFacts.Claim(NextAction.SEND, NOW, NOW, Instant.MAX, false),
-                new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal"), false),
+                new SendFacts.Refund(history, facts.contains("unapproved"), facts.contains("proposal")),
                 payout(facts, read, overruled));
     }
 

@@ -1,0 +1,97 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+
+import dev.refundfence.engine.db.Inserts;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.Transitions;
+import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.types.BatchState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a new batch of the lines that another has left unpaid, its <em>source</em>. The new batch is then checked like an upload. */
+final class Rechecks {
+
+    private Rechecks() {}
+
+    /** The source's newest such batch that is started or can still be; null if there is none. */
+    static @Nullable BatchesRecord findLast(DSLContext sql, BatchesRecord source) {
+        return sql.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
+                .where(BATCHES.CALLER.eq(source.getCaller()), BATCHES.ID.gt(source.getId()))
+                .and(BATCHES.SOURCE_ID.eq(source.getId()))
+                .and(BATCHES.STARTED_AT.isNotNull().or(BATCHES.STATE.ne(BatchState.CANCELLED)))
+                .orderBy(BATCHES.ID.desc())
+                .limit(1)
+                .fetchOne();
+    }
+
+    /** Stores the new batch without its lines. It takes over the file's hash, so that the same file leads to the new preview. */
+    static BatchesRecord insert(DSLContext sql, BatchesRecord locked, Batches.Actor actor) {
+        Batch old = Batch.of(locked);
+        // Lines that no second operator has approved keep their author, who must not approve them.
+        String uploader = old.uploadedBy() != null && old.approvedBy() == null ? old.uploadedBy() : actor.operator();
+        BatchesRecord row = BatchUploads.newRow(
+                sql, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
+        row.setState(BatchState.CHECKING);
+        row.setSha256(locked.getSha256());
+        // A preview that was never started gives its lines back to its own source.
+        row.setSourceId(old.startedAt() == null && old.sourceId() != null ? old.sourceId() : Long.valueOf(old.id()));
+        row.setSourceLine(0);
+        locked.setUnhandledLines(0);
+        locked.setSha256(null);
+        if (locked.getState() == BatchState.CHECKED) {
+            BatchRows.changeToCancelled(sql, locked, actor.name(), "its lines are checked again in a new batch");
+        } else {
+            locked.update();
+        }
+        row.insert();
+        return sql.fetchSingle(BATCHES, BATCHES.ID.eq(row.getId()));
+    }
+
+    /** Copies the next chunk of the source's unpaid lines. Returns false if another runner has done so, or the batch is cancelled. */
+    static boolean copyChunk(Transactions transactions, BatchesRecord recheck) {
+        int after = recheck.getSourceLine();
+        BatchesRecord source = transactions.read(sql -> sql.fetchSingle(BATCHES, BATCHES.ID.eq(recheck.getSourceId())));
+        List<BatchLinesRecord> unpaid = new UnpaidLines(transactions, source).readAfter(after);
+        int next = after + UnpaidLines.LINES_PER_CHUNK;
+        return transactions.write(sql -> {
+            BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, recheck.getId()));
+            if (row.getState() != BatchState.CHECKING || !Objects.equals(row.getSourceLine(), after)) {
+                return false;
+            }
+            List<BatchLinesRecord> copies = new ArrayList<>();
+            for (BatchLinesRecord line : unpaid) {
+                copies.add(copy(line, row.getId(), row.getLineCount() + copies.size() + 1));
+            }
+            Inserts.all(sql, copies);
+            row.setLineCount(row.getLineCount() + copies.size());
+            row.setSourceLine(next < source.getLineCount() ? Integer.valueOf(next) : null);
+            if (row.getSourceLine() == null && row.getLineCount() == 0) {
+                String note = "no line of batch " + source.getId() + " is left unpaid";
+                BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
+            } else {
+                row.update();
+            }
+            return true;
+        });
+    }
+
+    /** The copy keeps the cells, the key and the line number of the file. */
+    private static BatchLinesRecord copy(BatchLinesRecord line, long batchId, int position) {
+        BatchLinesRecord copy = new BatchLinesRecord();
+        copy.from(line);
+        copy.setBatchId(batchId);
+        copy.setLine(position);
+        if (copy.getRequest() == null && copy.getErrorCode() == null) {
+            copy.setErrorCode(LineResult.LINE_ERASED);
+            copy.setErrorMessage(
+                    "the line's content was erased; if it is still owed, upload it again with the same key");
+        }
+        return copy;
+    }
+}

@@ -1,0 +1,184 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.db.OperatorActions;
+import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.fence.Jobs;
+import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
+import dev.refundfence.engine.schema.tables.records.BatchesRecord;
+import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.refund.CancelAnswer;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Cancels one operation key for good, whether or not a batch lists it. For example, a customer takes a voucher while the batch is paused,
+ * and the shop cancels that ticket's key. The line is then <em>withdrawn</em>: no file can pay it any more.
+ *
+ * <p>This is the core's {@link Cancellations}, which also stops a key that has no refund yet. If a batch would pay the key under a
+ * {@linkplain SuccessorKeys successor}, that is cancelled too, and the result is about the successor. Each method is idempotent, and throws
+ * {@link RecoveryModeException} in recovery mode. Thread-safe.
+ */
+public final class Withdrawals {
+
+    private final Transactions transactions;
+    private final Cancellations cancellations;
+
+    public Withdrawals(Transactions transactions) {
+        this.transactions = transactions;
+        this.cancellations = new Cancellations(transactions);
+    }
+
+    /** As {@link Cancellations#cancel(RefundKey)}. */
+    public CancelAnswer cancel(RefundKey key) {
+        return withdrawLines(key, cancellations.cancel(key), cancellations::cancel);
+    }
+
+    /** As {@link Cancellations#cancelAsOperator}, but a key that a batch lists is known even without a refund. */
+    public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
+        CancelAnswer answer = cancellations.cancelAsOperator(key, operator);
+        return withdrawLines(key, answer, next -> cancelAndAudit(next, operator, null, null));
+    }
+
+    /**
+     * Withdraws one checked line. {@link CancelAnswer.NotFound} if there is no such line, or if it has no valid key.
+     *
+     * @param line the line's {@link LineResult#line}
+     * @param operator whose role is already checked
+     * @param reason for the audit log; at most 1,000 characters
+     */
+    public CancelAnswer withdrawLine(long batchId, int line, String operator, String reason) {
+        String caller = transactions
+                .read(sql -> sql.fetchOptional(BATCHES, BATCHES.ID.eq(batchId)))
+                .map(BatchesRecord::getCaller)
+                .filter(VisibleCallers::isVisible)
+                .orElse(null);
+        CheckedLine found = transactions.read(sql -> CheckedLine.readPage(sql, batchId, null, line - 1, 1)).stream()
+                .filter(next -> next.checked().getLine() == line)
+                .findAny()
+                .orElse(null);
+        String refundKey = found == null ? null : found.refundKey();
+        if (caller == null || found == null || refundKey == null) {
+            return new CancelAnswer.NotFound();
+        }
+        var key = new RefundKey(new Caller(caller), new OperationKey(refundKey));
+        Function<RefundKey, CancelAnswer> cancel =
+                next -> cancelAndAudit(next, operator, found.checked().getPaymentId(), reason);
+        return withdrawLines(key, cancel.apply(key), cancel);
+    }
+
+    private CancelAnswer cancelAndAudit(
+            RefundKey key, String operator, @Nullable String paymentId, @Nullable String reason) {
+        var target = new OperatorActions.ActionTarget(
+                key.caller().value(), key.operationKey().value(), paymentId, null);
+        return cancellations.cancel(
+                key, new OperatorActions.Action(operator, OperatorActions.Kind.WITHDRAW_LINE, target, null, reason));
+    }
+
+    /** {@code first} is the result of cancelling {@code key} itself. */
+    private CancelAnswer withdrawLines(RefundKey key, CancelAnswer first, Function<RefundKey, CancelAnswer> cancel) {
+        if (!transactions.read(sql -> isKeyOfLine(sql, key))) {
+            return first;
+        }
+        RefundKey current = key;
+        CancelAnswer answer = first instanceof CancelAnswer.NotFound ? cancel.apply(key) : first;
+        while (hasSuccessor(current, answer)) {
+            current = successorOf(current);
+            answer = cancel.apply(current);
+        }
+        if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
+            markWaitingLines(current);
+        }
+        return first instanceof CancelAnswer.Cancelled && answer instanceof CancelAnswer.CancelledBeforeRequest
+                ? first
+                : answer;
+    }
+
+    private boolean hasSuccessor(RefundKey key, CancelAnswer answer) {
+        if (!(answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.Closed)) {
+            return false;
+        }
+        return transactions.read(sql -> {
+            RefundJobsRecord refund = Objects.requireNonNull(Jobs.find(sql, key));
+            // A key that has paid only a part has a successor if a line asks for the rest.
+            return SuccessorKeys.hasEndedUnpaid(refund)
+                    || !findLinesPaidUnder(sql, successorOf(key)).isEmpty();
+        });
+    }
+
+    /** Whether a line lists this key, checked or not, or is paid under it. */
+    private static boolean isKeyOfLine(DSLContext sql, RefundKey key) {
+        String value = key.operationKey().value();
+        return sql.fetchExists(
+                        BATCH_LINES
+                                .forceIndex("ix_batch_lines_key")
+                                .straightJoin(BATCHES)
+                                .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID)),
+                        BATCH_LINES.OPERATION_KEY.eq(value),
+                        BATCHES.CALLER.eq(key.caller().value()))
+                || !findLinesPaidUnder(sql, key).isEmpty();
+    }
+
+    private static List<BatchVerdictsRecord> findLinesPaidUnder(DSLContext sql, RefundKey key) {
+        return sql.select(BATCH_VERDICTS.fields())
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_refund_key"))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .where(
+                        BATCH_VERDICTS.REFUND_KEY.eq(key.operationKey().value()),
+                        BATCHES.CALLER.eq(key.caller().value()))
+                .fetchInto(BATCH_VERDICTS);
+    }
+
+    private static RefundKey successorOf(RefundKey key) {
+        return new RefundKey(
+                key.caller(),
+                new OperationKey(SuccessorKeys.after(key.operationKey().value())));
+    }
+
+    /** Only for previews and progress. The key's tombstone is what keeps the lines from being paid. */
+    private void markWaitingLines(RefundKey key) {
+
+        for (BatchVerdictsRecord line : transactions.read(sql -> findLinesPaidUnder(sql, key))) {
+            transactions.write(sql -> markWithdrawn(sql, line));
+        }
+    }
+
+    private static boolean markWithdrawn(DSLContext sql, BatchVerdictsRecord line) {
+        BatchesRecord batch = Objects.requireNonNull(BatchRows.lock(sql, line.getBatchId()));
+        if (batch.getDigest() == null) {
+            return false;
+        }
+        int rows = sql.update(BATCH_VERDICTS)
+                .set(BATCH_VERDICTS.VERDICT, LineVerdict.WITHDRAWN)
+                .setNull(BATCH_VERDICTS.WAITING_AT)
+                .setNull(BATCH_VERDICTS.CODE)
+                .setNull(BATCH_VERDICTS.MESSAGE)
+                .where(BATCH_VERDICTS.BATCH_ID.eq(line.getBatchId()), BATCH_VERDICTS.LINE.eq(line.getLine()))
+                .and(BATCH_VERDICTS.WAITING_AT.isNotNull().or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.REFUSED)))
+                .execute();
+        if (rows == 1
+                && batch.getState() == BatchState.CHECKED
+                && line.getVerdict().isPayable()) {
+            batch.setTotals(BatchRows.toJson(BatchRows.totals(batch).stream()
+                    .map(total -> total.withoutLine(line))
+                    .toList()));
+            batch.update();
+        }
+        return rows == 1;
+    }
+}
