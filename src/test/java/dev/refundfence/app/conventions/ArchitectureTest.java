@@ -73,6 +73,12 @@ class ArchitectureTest {
 
     private static final Pattern ENGINE_PACKAGE = Pattern.compile("dev\\.refundfence\\.engine\\.([a-z.]+)\\.[A-Z]");
 
+    /** A batch's tables, in jOOQ or in plain SQL, and the column by which it counts its refunds. */
+    private static final Pattern BATCH_DATA =
+            Pattern.compile("BATCHES|(?i:batch_(lines|verdicts|status))|BatchStatus|(FROM|JOIN) batches");
+
+    private static final Pattern BATCH_LABEL = Pattern.compile("BATCH_ID|[gs]etBatchId|batchId\\(|Requester\\.Batch");
+
     private static final JavaClasses CODE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .withImportOption(location -> !location.contains("-tests.jar"))
@@ -183,6 +189,24 @@ class ArchitectureTest {
                 .beFreeOfCycles()
                 .ignoreDependency(ENGINE + ".books.LockedPayment", WAKE_UPS)
                 .check(CODE.that(JavaClass.Predicates.resideOutsideOfPackage(ENGINE + ".schema..")));
+    }
+
+    @Test
+    void the_core_knows_a_batch_only_as_a_requester_and_a_label() throws IOException {
+        Path engine = Folders.home().resolve("engine/src/main/java/" + ENGINE.replace('.', '/'));
+        List<String> storeOrShowTheLabel =
+                List.of("RefundIntake.java", "PaymentTables.java", "Jobs.java", "OutboxWriter.java");
+        for (String feature : FEATURES.subList(FEATURES.indexOf("db"), FEATURES.indexOf("batch"))) {
+            try (Stream<Path> files = Files.walk(engine.resolve(feature))) {
+                assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(file -> {
+                    String source = Files.readString(file);
+                    assertThat(source).as("%s", file).doesNotContainPattern(BATCH_DATA);
+                    if (!storeOrShowTheLabel.contains(file.getFileName().toString())) {
+                        assertThat(source).as("%s", file).doesNotContainPattern(BATCH_LABEL);
+                    }
+                });
+            }
+        }
     }
 
     @Test
