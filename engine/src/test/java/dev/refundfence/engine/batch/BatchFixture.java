@@ -189,11 +189,17 @@ public final class BatchFixture implements AutoCloseable {
     /** Lets the runner do all that it can, while nothing is sent. */
     public void runWithoutSends() {
         repeat(() -> runner().advanceStartedBatches());
+        countUnpaidLines();
     }
 
     /** Lets the runner and the dispatcher do all that they can. */
     public void runAndSend() {
         repeat(() -> runner().advanceStartedBatches() || sendRound() > 0);
+        countUnpaidLines();
+    }
+
+    void countUnpaidLines() {
+        repeat(() -> runner().countUnpaidLines());
     }
 
     /** One round of the dispatcher. Returns how many refunds it has admitted. */
