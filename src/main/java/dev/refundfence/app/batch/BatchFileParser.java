@@ -4,6 +4,7 @@ import dev.refundfence.app.text.AmountParser;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.Columns;
 import dev.refundfence.csv.CsvFile;
@@ -285,9 +286,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     LineError.KEY_INVALID, "operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
         }
         String paymentId = row.text(row.optional("payment_id") == null ? "provider_payment_id" : "payment_id");
-        if (!OperationKey.isValid(paymentId)) {
+        if (!PaymentIds.isValid(paymentId)) {
             throw new InvalidValueException(
-                    LineError.PAYMENT_INVALID, "payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
+                    LineError.PAYMENT_INVALID, "payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
         String reason = row.optional("reason");
         if (reason != null && reason.length() > RefundRequestValidator.MAX_REASON_LENGTH) {

@@ -4,6 +4,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
@@ -159,8 +160,8 @@ class PaymentsController {
             @OmittedButNeverNull @Nullable Long lostMinor) {}
 
     /**
-     * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ -}. It is safe to
-     * repeat. A repeat with a higher amount registers a further capture, and one with further earlier refunds adds those. A repeat never
+     * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}, with
+     * {@code #} encoded as {@code %23}. It is safe to repeat. A repeat with a higher amount registers a further capture, and one with further earlier refunds adds those. A repeat never
      * lowers the amount and never removes a refund.
      */
     @PutMapping
@@ -195,7 +196,9 @@ class PaymentsController {
     private static ResponseEntity<PaymentResponse> toResponse(RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
-                Created.at("/v1/payments/" + r.payment().payment().paymentId()).body(PaymentResponse.of(r.payment()));
+                Created.at("/v1/payments/"
+                                + PaymentIds.toPathSegment(r.payment().payment().paymentId()))
+                        .body(PaymentResponse.of(r.payment()));
             case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(s.payment()));
             case RegisterAnswer.Refused r -> throw IntakeProblem.of(r.code(), r.message());
         };
@@ -248,7 +251,7 @@ class PaymentsController {
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
     private static String requireValidId(String paymentId) {
-        if (!OperationKey.isValid(paymentId)) {
+        if (!PaymentIds.isValid(paymentId)) {
             throw notFound(paymentId);
         }
         return paymentId;

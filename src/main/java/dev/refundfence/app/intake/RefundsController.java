@@ -5,6 +5,7 @@ import static dev.refundfence.http.IdempotencyKeyCheck.IDEMPOTENCY_KEY;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.db.PageCursor;
@@ -166,9 +167,9 @@ class RefundsController {
         Duration wait = WaitPreference.parse(prefer);
         PaymentsController.PaymentBody payment = body.payment();
         String paymentId = body.paymentId() == null && payment != null ? payment.providerPaymentId() : body.paymentId();
-        if (paymentId == null || (body.paymentId() == null && !OperationKey.isValid(paymentId))) {
+        if (paymentId == null || (body.paymentId() == null && !PaymentIds.isValid(paymentId))) {
             throw StrictJson.invalid(
-                    "payment_id is missing: give your id of the payment, " + OperationKey.FORMAT_DESCRIPTION);
+                    "payment_id is missing: give your id of the payment, " + PaymentIds.FORMAT_DESCRIPTION);
         }
         if (body.amountMinor() == null && !Boolean.TRUE.equals(body.all())) {
             throw StrictJson.invalid("amount_minor is missing: give the amount, or set all to true");
@@ -354,7 +355,7 @@ class RefundsController {
             @Nullable RefundState state,
 
             @BindParam("payment_id")
-            @Pattern(regexp = KEY, message = "must be " + OperationKey.FORMAT_DESCRIPTION)
+            @Pattern(regexp = "^" + PaymentIds.FORMAT_REGEX + "$", message = "must be " + PaymentIds.FORMAT_DESCRIPTION)
             @Nullable
             String paymentId,
 

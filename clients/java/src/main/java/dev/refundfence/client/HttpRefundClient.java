@@ -3,6 +3,7 @@ package dev.refundfence.client;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
@@ -74,7 +75,8 @@ public final class HttpRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
-        Reply reply = call("PUT", "/v1/payments/" + payment.paymentId(), null, toJson(paymentBody(payment)));
+        String path = "/v1/payments/" + PaymentIds.toPathSegment(payment.paymentId());
+        Reply reply = call("PUT", path, null, toJson(paymentBody(payment)));
         if (reply.isSuccessFor("payment_id", payment.paymentId())) {
             return reply.status() == 201 ? new Registration.Registered() : new Registration.AlreadyRegistered();
         }

@@ -3,6 +3,7 @@ package dev.refundfence.client;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -80,6 +81,12 @@ record JsonFields(Map<String, Object> values) {
     static void requireValidId(String field, String value) {
         if (!OperationKey.isValid(value)) {
             throw new IllegalArgumentException(field + " must be " + OperationKey.FORMAT_DESCRIPTION);
+        }
+    }
+
+    static void requireValidPaymentId(String paymentId) {
+        if (!PaymentIds.isValid(paymentId)) {
+            throw new IllegalArgumentException("paymentId must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
     }
 

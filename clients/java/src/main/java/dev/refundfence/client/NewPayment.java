@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A captured payment, as a caller registers it or sends it with a refund. Immutable.
  *
- * @param paymentId the caller's own id of the payment; it has the same format as a refund's idempotency key
+ * @param paymentId the caller's own id of the payment: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}
  * @param provider the provider's name in the service's settings, such as {@code stripe}
  * @param providerAccount the merchant account that took the payment; null for the account that the service now uses at that provider
  * @param providerPaymentId the provider's id of the payment, such as {@code pi_…}, in any form that the documentation lists for that
@@ -31,7 +31,7 @@ public record NewPayment(
 
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed id or amount. */
     public NewPayment {
-        JsonFields.requireValidId("paymentId", paymentId);
+        JsonFields.requireValidPaymentId(paymentId);
         Objects.requireNonNull(provider, "provider");
         Objects.requireNonNull(providerPaymentId, "providerPaymentId");
         if (captured != null) {

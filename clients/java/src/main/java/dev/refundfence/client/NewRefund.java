@@ -40,7 +40,7 @@ public record NewRefund(
     /** Throws {@link IllegalArgumentException}, with the field and the fix, for a malformed value. */
     public NewRefund {
         JsonFields.requireValidId("key", key);
-        JsonFields.requireValidId("paymentId", paymentId);
+        JsonFields.requireValidPaymentId(paymentId);
         if (!all) {
             JsonFields.requireAmountInRange("amount", amount);
         } else if (amount.minor() != 0) {

@@ -7,6 +7,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.CheckedPayments.ProjectedPayment;
@@ -113,7 +114,10 @@ final class BatchCheck {
                         line -> BatchRows.parseJson(line.getRequest(), BatchLine.Request.class)));
         latestByKey = findLatestKeys(requests.values());
         payments.load(
-                requests.values().stream().map(BatchLine.Request::paymentId).toList(),
+                requests.values().stream()
+                        .map(BatchLine.Request::paymentId)
+                        .flatMap(id -> Stream.of(id, PaymentIds.withoutNumberSign(id)))
+                        .toList(),
                 requests.values().stream()
                         .flatMap(request -> Stream.ofNullable(request.payment()))
                         .map(payment -> payment.providerRef().providerPaymentId())
@@ -193,7 +197,7 @@ final class BatchCheck {
                     || !List.of(line.getLine()).equals(variantStartLinesByKey.get(line.getOperationKey()))) {
                 continue;
             }
-            ProjectedPayment known = payments.findProjected(request.paymentId());
+            ProjectedPayment known = payments.findNamed(request.paymentId());
             ProviderRef named =
                     request.payment() == null ? null : request.payment().providerRef();
             boolean namesKnownPayment = known != null
@@ -291,7 +295,7 @@ final class BatchCheck {
             CheckedLine.markRefused(verdict, line.getErrorCode(), line.getErrorMessage());
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
-            verdict.setPaymentId(request.paymentId());
+            verdict.setPaymentId(storedIdOf(request));
         } else if (firstLineOfEachVariant.size() > 1) {
             CheckedLine.markRefused(
                     verdict,
@@ -305,15 +309,25 @@ final class BatchCheck {
         }
     }
 
+    /** The id under which the line's payment is stored; the line's own if no payment has that id. */
+    private String storedIdOf(BatchLine.Request request) {
+        ProjectedPayment named = payments.findNamed(request.paymentId());
+        return named == null ? request.paymentId() : named.row.getPaymentId();
+    }
+
     /** The line's payment, with what its provider shows. Null if the line names an unknown payment and does not bring it. */
     private @Nullable ProjectedPayment findPayment(
             BatchLine.Request request, @Nullable Shown shown, BatchVerdictsRecord verdict) {
+        String namedId = storedIdOf(request);
         Payment brought = request.payment() == null
                 ? null
                 : providers
                         .payments()
-                        .resolve(request.payment(), Objects.requireNonNullElse(shown, Shown.NOTHING), payments);
-        ProjectedPayment payment = payments.findProjected(brought == null ? request.paymentId() : brought.paymentId());
+                        .resolve(
+                                request.payment().withPaymentId(namedId),
+                                Objects.requireNonNullElse(shown, Shown.NOTHING),
+                                payments);
+        ProjectedPayment payment = payments.findProjected(brought == null ? namedId : brought.paymentId());
         if (payment == null && brought != null) {
             verdict.setCapturedMinor(brought.captured().minor());
             payment = new ProjectedPayment(PaymentTables.newRow(brought), null);

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Disputes;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.Payment;
@@ -106,6 +107,13 @@ final class CheckedPayments implements KnownPayments {
             load(List.of(paymentId), List.of());
         }
         return byPaymentId.get(paymentId);
+    }
+
+    /** The payment that a line names. Shopify exports order 1001 as #1001, so an unknown #1001 means the payment 1001. */
+    @Nullable
+    ProjectedPayment findNamed(String paymentId) {
+        ProjectedPayment exact = findProjected(paymentId);
+        return exact == null ? findProjected(PaymentIds.withoutNumberSign(paymentId)) : exact;
     }
 
     /** The payment's money that is external to this batch. Of an unregistered payment we know only the provider's refunded total. */

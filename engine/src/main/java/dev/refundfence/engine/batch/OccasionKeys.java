@@ -1,6 +1,7 @@
 package dev.refundfence.engine.batch;
 
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import java.text.Normalizer;
@@ -54,11 +55,12 @@ public final class OccasionKeys {
      * The key of one line.
      *
      * @param provider empty if {@code paymentId} is the caller's id
+     * @param paymentId a leading {@code #} does not count, because #1001 and 1001 can name the same payment
      * @param item tells apart the lines of one payment; null if the occasion refunds each payment once. Its case and its leading zeros do not
      *     count, because a spreadsheet turns 007 into 7
      */
     public OperationKey keyOf(String provider, String paymentId, @Nullable String item) {
-        String key = prefix + ":" + hash(provider + "\n" + paymentId, 24);
+        String key = prefix + ":" + hash(provider + "\n" + PaymentIds.withoutNumberSign(paymentId), 24);
         return new OperationKey(
                 item == null
                         ? key

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A caller's captured payment, as it is registered now.
  *
  * @param caller the service that registered it, such as a web shop
- * @param paymentId the caller's own id of the payment; the same characters are allowed as in a refund's operation key
+ * @param paymentId the caller's own id of the payment; see {@link dev.refundfence.core.PaymentIds}
  * @param providerRef the payment's identity at its provider
  * @param captured the amount taken from the customer; more than zero, at most {@link Money#MAX_MINOR}
  * @param seller the seller's account at the provider that holds the payment; null for the merchant's own payment

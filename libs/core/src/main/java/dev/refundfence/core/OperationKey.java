@@ -28,7 +28,7 @@ public record OperationKey(String value) {
         }
     }
 
-    /** Whether {@code value} has the form of a key. Also used to validate payment ids, which have the same form. */
+    /** Whether {@code value} has the form of a key. */
     public static boolean isValid(String value) {
         return VALID_FORMAT.matcher(value).matches();
     }

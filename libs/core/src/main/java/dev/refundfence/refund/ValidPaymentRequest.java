@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A well-formed request to register a payment.
  *
  * @param caller the service that registers the payment, such as a web shop
- * @param paymentId the caller's own id; same form as an operation key
+ * @param paymentId the caller's own id; see {@link dev.refundfence.core.PaymentIds}
  * @param captured the captured amount: more than zero, at most {@link Money#MAX_MINOR}; null if the provider is to be asked
  * @param earlierRefunds refunds of this payment that other systems have already made; no two have the same key or id
  */
@@ -27,6 +27,10 @@ public record ValidPaymentRequest(
 
     public ValidPaymentRequest(Caller caller, String paymentId, ProviderRef at, @Nullable Money captured) {
         this(caller, paymentId, at, captured, List.of());
+    }
+
+    public ValidPaymentRequest withPaymentId(String storedId) {
+        return new ValidPaymentRequest(caller, storedId, providerRef, captured, earlierRefunds);
     }
 
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A well-formed request for one refund.
  *
  * @param key the caller and its idempotency key (operation key) for this refund
- * @param paymentId the payment to be refunded, by the caller's own id; same form as an operation key
+ * @param paymentId the payment to be refunded, by the caller's own id; see {@link dev.refundfence.core.PaymentIds}
  * @param amount with {@code all}, zero until the amount is worked out
  * @param extras the fields that do not say how much of which payment is refunded
  * @param payment a payment to register before the refund is stored; null if it is registered already. After registering it, {@code

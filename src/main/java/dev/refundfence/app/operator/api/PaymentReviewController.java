@@ -7,7 +7,7 @@ import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
-import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.PaymentQueries;
@@ -127,7 +127,8 @@ class PaymentReviewController {
             Principal operator) {
         ReviewService.Outcome outcome = service.applyOrPropose(
                 parsePaymentKey(caller, paymentId), body.requireKnownCaller(callers), operator.getName());
-        return Created.at("/operator/v1/payments/" + caller + "/" + paymentId).body(outcome);
+        return Created.at("/operator/v1/payments/" + caller + "/" + PaymentIds.toPathSegment(paymentId))
+                .body(outcome);
     }
 
     /**
@@ -168,7 +169,7 @@ class PaymentReviewController {
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
     private static Subject.OfPayment parsePaymentKey(String caller, String paymentId) {
-        if (!Caller.isValid(caller) || !OperationKey.isValid(paymentId)) {
+        if (!Caller.isValid(caller) || !PaymentIds.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }
         return new Subject.OfPayment(new Caller(caller), paymentId);

@@ -4,6 +4,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Instant;
@@ -85,8 +86,8 @@ public final class PaymentRequestValidator {
         if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
             return bodyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
-        if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
-            return bodyInvalid("payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
+        if (isMissing(request.paymentId()) || !PaymentIds.isValid(request.paymentId())) {
+            return bodyInvalid("payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
         if (isMissing(request.provider())
                 || !PROVIDER_NAME_PATTERN.matcher(request.provider()).matches()) {

@@ -4,6 +4,7 @@ import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.PaymentIds;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ProviderFields;
 import dev.refundfence.refund.RefusalCode;
@@ -131,8 +132,8 @@ public final class RefundRequestValidator {
     }
 
     private static @Nullable Refused checkBody(RefundRequest request) {
-        if (isMissing(request.paymentId()) || !OperationKey.isValid(request.paymentId())) {
-            return bodyInvalid("payment_id must be " + OperationKey.FORMAT_DESCRIPTION);
+        if (isMissing(request.paymentId()) || !PaymentIds.isValid(request.paymentId())) {
+            return bodyInvalid("payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
         if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
             return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
