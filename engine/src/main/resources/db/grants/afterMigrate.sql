@@ -3,6 +3,7 @@
 -- UPDATE names columns where the others say whose money goes where: what was requested or proposed never changes.
 -- A table that is written with ON DUPLICATE KEY UPDATE names no columns: MariaDB demands UPDATE on every inserted column for it.
 GRANT SELECT, INSERT, UPDATE (provider, provider_account, provider_payment_id, seller, currency, captured_minor, id_corrected_at,
+    second_id, id_from_file, amount_from_file,
     reserved_minor, refunded_minor, outside_minor, excess_minor, marked_disputed, dispute_open, read_due_at, read_version, plain) ON `${schema}`.payments TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (state, next_action, attempt, claim_id, lease_until, next_run_at, first_sent_at, sent_request,
     provider_refund_id, pending_reason, review_reason, failure_code, moved_minor, moved_currency, refused, ended_unpaid, seen_minor,
@@ -17,7 +18,7 @@ GRANT SELECT, INSERT, UPDATE (sha256, state, pause, note, line_count, checked_li
     unhandled_lines, check_retry_at, confirmed_warnings, source_line, needs_count, handled_until), DELETE ON `${schema}`.batches TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.batch_lines TO ${accounts};
 GRANT SELECT, INSERT, DELETE ON `${schema}`.waiting_files TO ${accounts};
-GRANT SELECT, INSERT, UPDATE (verdict, code, message, waiting_at) ON `${schema}`.batch_verdicts TO ${accounts};
+GRANT SELECT, INSERT, UPDATE (verdict, code, message, payment_id, waiting_at) ON `${schema}`.batch_verdicts TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.provider_observations TO ${accounts};
 GRANT SELECT, INSERT, UPDATE (lines_done, progress_at, stored_at, compared_at, open_differences, count_due_at) ON `${schema}`.settlement_files TO ${accounts};
 GRANT SELECT, INSERT ON `${schema}`.settlement_lines TO ${accounts};

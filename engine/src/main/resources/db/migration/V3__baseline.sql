@@ -217,6 +217,15 @@ CREATE INDEX ix_metadata_index_entry ON metadata_index (entry_hash, created_at, 
 CREATE TABLE payments (
     caller              VARCHAR(64)  NOT NULL,
     payment_id          VARCHAR(128) NOT NULL,
+    -- The caller's own id, if the payment was first stored under the provider's id or a file's. It is set at most once.
+    -- Requests may name the payment by either id, and other tables refer to payment_id only.
+    second_id           VARCHAR(128) NULL,
+    -- Its unique key keeps a new payment from taking another's second id, and the reverse.
+    newest_id           VARCHAR(128) /* [jooq ignore start] */
+        GENERATED ALWAYS AS (COALESCE(second_id, payment_id)) STORED /* [jooq ignore stop] */,
+    -- Whether only a file has claimed payment_id, or the captured amount and currency. The caller's registration corrects them.
+    id_from_file        BOOLEAN      NOT NULL DEFAULT FALSE,
+    amount_from_file    BOOLEAN      NOT NULL DEFAULT FALSE,
     provider            VARCHAR(32)  NOT NULL,
     provider_account    VARCHAR(128) NOT NULL,
     provider_payment_id VARCHAR(255) NOT NULL,
@@ -245,6 +254,7 @@ CREATE TABLE payments (
     CONSTRAINT pk_payments PRIMARY KEY (caller, payment_id),
     -- Otherwise any caller who knows a payment's id at the provider could register and refund it again.
     CONSTRAINT uk_payments_one_owner UNIQUE (provider, provider_account, provider_payment_id),
+    CONSTRAINT uk_payments_newest_id UNIQUE (caller, newest_id),
     CONSTRAINT ck_payments_captured CHECK (captured_minor > 0),
     CONSTRAINT ck_payments_no_negative_part CHECK (reserved_minor >= 0 AND refunded_minor >= 0 AND excess_minor >= 0),
     CONSTRAINT ck_payments_not_over_refunded CHECK

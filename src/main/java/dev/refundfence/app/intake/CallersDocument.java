@@ -127,6 +127,7 @@ class CallersDocument {
         Schema<?> data = new ObjectSchema();
         List<String> texts = List.of("caller", "payment_id", "provider", "kind", "reference", "state", "source");
         texts.forEach(name -> data.addProperty(name, new StringSchema()));
+        data.addProperty("second_payment_id", new StringSchema());
         data.addProperty("amount_minor", new IntegerSchema().format("int64"));
         data.addProperty("currency", new StringSchema());
         data.addProperty("created_at", new DateTimeSchema());

@@ -161,8 +161,9 @@ class PaymentsController {
 
     /**
      * Registers a captured payment. The id in the path is your own: 1 to 128 characters of {@code A-Z a-z 0-9 . _ : @ # -}, with
-     * {@code #} encoded as {@code %23}. It is safe to repeat. A repeat with a higher amount registers a further capture, and one with further earlier refunds adds those. A repeat never
-     * lowers the amount and never removes a refund.
+     * {@code #} encoded as {@code %23}. It is safe to repeat. A repeat with a higher amount registers a further capture, and one with
+     * further earlier refunds adds those. A repeat never lowers the amount and never removes a refund. If the payment is stored under the
+     * provider's id or a file's, it gets your id too, and your registration corrects what only a file has claimed.
      */
     @PutMapping
     @Operation(operationId = "registerPayment", summary = "Register a captured payment; safe to repeat")
@@ -170,7 +171,7 @@ class PaymentsController {
     @ApiResponse(responseCode = "201", description = "Registered")
     ResponseEntity<PaymentResponse> register(
             Principal caller, @RequestBody PaymentBody body, @PathVariable String paymentId) {
-        return toResponse(registrations.register(parseOrThrow(caller.getName(), paymentId, body)));
+        return toResponse(paymentId, registrations.register(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
     /**
@@ -190,16 +191,14 @@ class PaymentsController {
                 .isEmpty()) {
             throw notFound(paymentId);
         }
-        return toResponse(registrations.correct(parseOrThrow(caller.getName(), paymentId, body)));
+        return toResponse(paymentId, registrations.correct(parseOrThrow(caller.getName(), paymentId, body)));
     }
 
-    private static ResponseEntity<PaymentResponse> toResponse(RegisterAnswer answer) {
+    private static ResponseEntity<PaymentResponse> toResponse(String paymentId, RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
-                Created.at("/v1/payments/"
-                                + PaymentIds.toPathSegment(r.payment().payment().paymentId()))
-                        .body(PaymentResponse.of(r.payment()));
-            case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(s.payment()));
+ Created.at("/v1/payments/" + PaymentIds.toPathSegment(paymentId)).body(PaymentResponse.of(paymentId, r.payment()));
+            case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(paymentId, s.payment()));
             case RegisterAnswer.Refused r -> throw IntakeProblem.of(r.code(), r.message());
         };
     }
@@ -220,7 +219,7 @@ class PaymentsController {
         if (id != null && !OperationKey.isValid(id)) {
             throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
-        return PaymentResponse.of((id == null
+        return PaymentResponse.of(paymentId, (id == null
                         ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
                         : disputes.reportLoss(caller, requireValidId(paymentId), id, minor, body.disputed()))
                 .orElseThrow(() -> notFound(paymentId)));
@@ -232,14 +231,15 @@ class PaymentsController {
     PaymentResponse show(Principal sender, @PathVariable String paymentId) {
         Caller caller = new Caller(sender.getName());
         StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(paymentId));
+        String storedId = stored.payment().paymentId();
         List<RefundResponse> newest =
-                refunds.page(RefundFilter.ofPayment(caller, paymentId), null, MAX_REFUNDS_SHOWN).items().stream()
+                refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
                         .map(refund -> RefundResponse.of(refund, false))
                         .toList();
-        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, paymentId, MAX_REFUNDS_SHOWN).stream()
+        List<OutsideMoneyResponse> outside = payments.outsideMoney(caller, storedId, MAX_REFUNDS_SHOWN).stream()
                 .map(OutsideMoneyResponse::of)
                 .toList();
-        return PaymentResponse.of(stored, newest, outside);
+        return PaymentResponse.of(paymentId, stored, newest, outside);
     }
 
     private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
@@ -264,7 +264,9 @@ class PaymentsController {
     /**
      * A payment as its caller sees it.
      *
-     * @param paymentId Your id of the payment.
+     * @param paymentId Your id of the payment, as in the request.
+     * @param firstPaymentId The id under which it was stored before you registered it, if that differs. Its refunds and events have this
+     *     id as {@code payment_id}, and yours as {@code second_payment_id}.
      * @param provider The provider's name.
      * @param providerAccount The provider's account that took it.
      * @param providerPaymentId The provider's id of it.
@@ -283,6 +285,7 @@ class PaymentsController {
      */
     record PaymentResponse(
             String paymentId,
+            @Nullable String firstPaymentId,
             String provider,
             String providerAccount,
             String providerPaymentId,
@@ -298,16 +301,19 @@ class PaymentsController {
             @Nullable List<RefundResponse> refunds,
             @Nullable List<OutsideMoneyResponse> outside) {
 
-        static PaymentResponse of(StoredPayment stored) {
-            return of(stored, null, null);
+        static PaymentResponse of(String paymentId, StoredPayment stored) {
+            return of(paymentId, stored, null, null);
         }
 
         static PaymentResponse of(
+                String paymentId,
                 StoredPayment stored,
                 @Nullable List<RefundResponse> refunds,
                 @Nullable List<OutsideMoneyResponse> outside) {
+            String storedId = stored.payment().paymentId();
             return new PaymentResponse(
-                    stored.payment().paymentId(),
+                    paymentId,
+                    storedId.equals(paymentId) ? null : storedId,
                     stored.payment().providerRef().provider(),
                     stored.payment().providerRef().account(),
                     stored.payment().providerRef().providerPaymentId(),

@@ -7,6 +7,7 @@ import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import java.time.Instant;
@@ -18,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operationKey The idempotency key of its request.
  * @param caller The caller's name.
- * @param paymentId Your id of its payment.
+ * @param paymentId The id under which its payment was first stored. It never changes.
+ * @param secondPaymentId Your own id of its payment, if you registered that after the payment was stored under the provider's id or a
+ *     file's. Otherwise it is absent.
  * @param provider The provider's name.
  * @param amountMinor The amount that was asked for.
  * @param movedMinor The amount that was paid. It differs from the requested one if the provider refunded another amount
@@ -62,6 +65,7 @@ record RefundResponse(
         String operationKey,
         String caller,
         String paymentId,
+        @Nullable String secondPaymentId,
         String provider,
         long amountMinor,
         @Nullable Long movedMinor,
@@ -105,6 +109,7 @@ record RefundResponse(
                 refund.operationKey(),
                 refund.caller(),
                 refund.paymentId(),
+                stored.secondPaymentId(),
                 refund.provider(),
                 refund.amountMinor(),
                 refund.movedMinor(),
@@ -140,10 +145,14 @@ record RefundResponse(
     static RefundResponse ofNewlyAccepted(ValidRefundRequest request, AcceptAnswer.Accepted accepted) {
         RefundKey key = request.key();
         RefundStatus refund = accepted.refund();
+        ValidPaymentRequest carried = request.payment();
+        boolean namesStoredOrProvidersId = request.paymentId().equals(refund.paymentId())
+                || (carried != null && request.paymentId().equals(carried.providerRef().providerPaymentId()));
         return new RefundResponse(
                 key.operationKey().value(),
                 key.caller().value(),
                 refund.paymentId(),
+                namesStoredOrProvidersId ? null : request.paymentId(),
                 refund.provider(),
                 refund.amount().minor(),
                 null,

@@ -245,6 +245,23 @@ abstract class RefundClientSuite {
     }
 
     @Test
+    void payment_under_the_providers_id_gets_the_shops_id_later() throws Exception {
+        captureAtStripe(euros(100));
+        refunds.request(new NewRefund(id, new NewPayment("stripe", intent), euros(30)));
+        refunds.await(id, PATIENCE);
+        String order = "#" + id;
+
+        assertThat(refunds.register(new NewPayment(order, "stripe", intent, euros(100))))
+                .isEqualTo(new Registration.AlreadyRegistered());
+
+        assertThat(refunds.request(new NewRefund(id, order, euros(30)))).isEqualTo(new Acceptance.AlreadyAccepted());
+        assertThat(refusal(new NewRefund(id + 2, order, euros(71)))).isEqualTo("exceeds_refundable");
+        assertThat(refunds.request(new NewRefund(id + 3, order, euros(70)))).isEqualTo(new Acceptance.Accepted());
+        refunds.await(id + 3, PATIENCE);
+        assertThat(paidAtStripe()).containsExactly(3_000L, 7_000L);
+    }
+
+    @Test
     void a_carried_payment_that_contradicts_the_registered_one_is_refused() {
         var other = new NewPayment(id, "ledger", payment.providerPaymentId() + 2, euros(100));
 

@@ -144,7 +144,7 @@ final class Delivery {
 
     /**
      * Whether the refund that Refund Fence has under the request's key is this request. Normally payment id and amount must be equal. But
-     * if the request carries its payment, Refund Fence may store that under another id (Stripe's charge ch_1 as its payment intent pi_1).
+     * Refund Fence may store the payment under another id, such as the provider's id if support has refunded it before its registration.
      * Then the amounts must be equal, and Refund Fence's answer must say that it has stored this request. A request for all that is
      * left has no amount to compare, so that answer decides.
      *
@@ -162,14 +162,10 @@ final class Delivery {
                 || (answer instanceof Acceptance.Refused refused
                         && refused.code().equals(stored.failureCode()));
         if (request.all()) {
-            return isStored
-                    && (request.payment() != null
-                            || stored.request().paymentId().equals(request.paymentId()));
+            return isStored;
         }
         return stored.request().hasSamePaymentAndAmount(request)
-                || (request.payment() != null
-                        && isStored
-                        && stored.request().amount().equals(request.amount()));
+                || (isStored && stored.request().amount().equals(request.amount()));
     }
 
     private void markDeliveredAndNotifyIfNewOutcome(Claim claim, Refund refund) {

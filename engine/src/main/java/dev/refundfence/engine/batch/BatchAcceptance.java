@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Outflows;
+import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.Transitions;
@@ -130,13 +131,17 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         RegisterAnswer registration = checked.getCapturedMinor() == null
                 ? null
                 : new PaymentIntake(transactions)
-                        .registerIfUnknown(CheckedLine.paymentToRegister(batch.getCaller(), checked));
+                        .registerIfUnknown(CheckedLine.paymentToRegister(batch.getCaller(), checked),
+                                !providers.payments().readsEachPayment(checked.getProvider()));
         return transactions.run(sql -> {
             BatchesRecord row = lockIfUnchanged(sql);
             if (row == null || !line.stopWaiting(sql)) {
                 return TransactionResult.rollBack(LineStep.OVERTAKEN);
             }
 
+            if (registration instanceof RegisterAnswer.AlreadyRegistered(StoredPayment stored)) {
+                line.storePaymentId(sql, stored.payment().paymentId());
+            }
             if (isPaymentCorrected(sql, line)) {
                 line.storeRefused(sql, RefusalCode.PAYMENT_CONFLICT.word(), PAYMENT_CORRECTED_MESSAGE);
             } else if (!storeRefundOrRefusal(sql, line, registration)) {

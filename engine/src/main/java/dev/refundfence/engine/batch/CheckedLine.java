@@ -59,6 +59,15 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                 == 1;
     }
 
+    /** The payment may have been registered under another id since the check, such as pi_1 as order-7. */
+    void storePaymentId(DSLContext sql, String storedId) {
+        checked.setPaymentId(storedId);
+        sql.update(BATCH_VERDICTS)
+                .set(BATCH_VERDICTS.PAYMENT_ID, storedId)
+                .where(isThisLine())
+                .execute();
+    }
+
     void storeKnown(DSLContext sql) {
         sql.update(BATCH_VERDICTS)
                 .set(BATCH_VERDICTS.VERDICT, LineVerdict.KNOWN)

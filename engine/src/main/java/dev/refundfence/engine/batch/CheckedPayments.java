@@ -157,12 +157,16 @@ final class CheckedPayments implements KnownPayments {
     /** Makes the entry visible to the chunk's later lines. */
     void put(ProjectedPayment entry) {
         byPaymentId.put(entry.row.getPaymentId(), entry);
+        if (entry.row.getSecondId() != null) {
+            byPaymentId.put(entry.row.getSecondId(), entry);
+        }
         byProviderPayment.put(PaymentTables.providerRef(entry.row), entry);
     }
 
     void load(List<String> paymentIds, List<String> providerPaymentIds) {
         Set<String> ids = new HashSet<>(paymentIds);
         List<ProjectedPayment> entries = transactions.read(sql -> {
+            ids.addAll(sql.fetchValues(PAYMENTS.PAYMENT_ID, PaymentTables.hasSecondId(caller, paymentIds)));
             for (PaymentsRecord row : sql.fetch(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(providerPaymentIds))) {
                 if (row.getCaller().equals(caller)) {
                     ids.add(row.getPaymentId());

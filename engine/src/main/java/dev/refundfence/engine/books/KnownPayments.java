@@ -9,5 +9,6 @@ public interface KnownPayments {
     /** Finds a payment by its id at the provider, whichever caller has registered it. */
     Optional<StoredPayment> find(Payment.ProviderRef at);
 
+    /** Finds a payment by its first or its second id. */
     Optional<StoredPayment> find(Caller caller, String paymentId);
 }

@@ -174,16 +174,18 @@ public final class LockedPayment {
      * Stores a new payment, and applies what the provider reported about it before its registration, such as refunds and disputes. Throws
      * {@link DuplicateKeyException} if the caller's id or the provider's id of the payment is registered already.
      */
-    public static StoredPayment insert(DSLContext sql, Payment payment) {
+    public static StoredPayment insert(DSLContext sql, Payment payment, FileClaims claims) {
         noteLockAndMayWait(sql);
         PaymentsRecord row = PaymentTables.newRow(payment);
+        row.setIdFromFile(claims.id());
+        row.setAmountFromFile(claims.amount());
         sql.insertInto(PAYMENTS)
                 .set(row)
                 .set(PAYMENTS.CREATED_AT, DatabaseClock.NOW)
                 .execute();
         return applyEarlierReports(sql, payment.providerRef())
                 ? lockExisting(sql, row.getCaller(), row.getPaymentId()).snapshot()
-                : new StoredPayment(payment, 0, 0, 0, 0, false);
+                : StoredPayment.of(row);
     }
 
     /** Applies what was reported about this provider id before it was registered. Returns whether there was anything. */
@@ -255,7 +257,7 @@ public final class LockedPayment {
 
         LockedPayment leftEarlier = lock(sql, caller.value(), was.paymentId());
         if (leftEarlier == null) {
-            insert(sql, moved);
+            insert(sql, moved, new FileClaims(before.getIdFromFile(), before.getAmountFromFile()));
         } else {
             leftEarlier.replaceRegistration(moved);
         }
@@ -274,6 +276,31 @@ public final class LockedPayment {
         PaymentsRecord copy = row.into(PAYMENTS);
         copy.detach();
         return copy;
+    }
+
+    /** Null unless the payment has got the caller's own id after it was stored under another. */
+    public @Nullable String secondId() {
+        return row.getSecondId();
+    }
+
+    /**
+     * Gives the payment a second id. If another payment of the caller has that id, this returns false or throws
+     * {@link DuplicateKeyException}, and the transaction must be rolled back.
+     */
+    public boolean trySetSecondId(String secondId) {
+        row.setSecondId(secondId);
+        flush();
+        // The unique key does not cover the first id of a payment that has two. Checking after the update leaves no race,
+        // because the update keeps new payments from taking the id.
+        return PaymentTables.find(sql, row.getCaller(), secondId) == null;
+    }
+
+    /** The caller has registered the payment itself, so a later registration is no correction. */
+    public void clearFileClaims() {
+        if (row.getIdFromFile() || row.getAmountFromFile()) {
+            row.setIdFromFile(false);
+            row.setAmountFromFile(false);
+        }
     }
 
     /** Sets only the caller's flag. {@link Disputes#setDisputedByCaller} also discards running reads of the payment. */

@@ -8,6 +8,7 @@ import dev.refundfence.engine.types.OutflowState;
 import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the caller of money that left its payment other than by its refunds: {@code outside.booked} and {@code outside.reversed}. */
 final class OutsideMoneyEvents {
@@ -23,15 +24,19 @@ final class OutsideMoneyEvents {
         boolean wasOutside = isAnnouncedAsOutsideMoney(before);
         boolean isOutside = isAnnouncedAsOutsideMoney(after);
         if (wasOutside && (!isOutside || moved)) {
-            OutboxWriter.publish(sql, "outside.reversed", before, OutflowState.REVERSED, now);
+            OutboxWriter.publish(sql, "outside.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
         }
         Outflow is = Outflows.toOutflow(after);
         if (isOutside
                 && (!wasOutside
                         || moved
                         || !Objects.equals(Outflows.toOutflow(before).amount(), is.amount()))) {
-            OutboxWriter.publish(sql, "outside.booked", after, is.state(), now);
+            OutboxWriter.publish(sql, "outside.booked", after, secondPaymentId(sql, after), is.state(), now);
         }
+    }
+
+    private static @Nullable String secondPaymentId(DSLContext sql, OutflowsRecord row) {
+        return LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId()).secondId();
     }
 
     /** False for the provider's refund that pays a refund request of the caller, because that request has its own events. */

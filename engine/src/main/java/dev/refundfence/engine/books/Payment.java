@@ -44,6 +44,15 @@ public record Payment(
      */
     public record ProviderRef(String provider, String account, String providerPaymentId) {}
 
+    public Payment withPaymentId(String otherId) {
+        return new Payment(caller, otherId, providerRef, captured, seller);
+    }
+
+    /** Whether the payment has no other id than its provider's. */
+    public boolean hasProvidersId() {
+        return paymentId.equals(providerRef.providerPaymentId());
+    }
+
     /** Whether operators have given the payment to another caller. This registration then names no payment at the provider. */
     public boolean isMovedAway() {
         return providerRef.providerPaymentId().startsWith(MOVED_AWAY);

@@ -106,6 +106,8 @@ public final class PaymentTables {
         row.setDisputeOpen(false);
         row.setReadVersion(0L);
         row.setPlain(true);
+        row.setIdFromFile(false);
+        row.setAmountFromFile(false);
         return row;
     }
 
@@ -153,6 +155,28 @@ public final class PaymentTables {
     /** Reads the payment without a lock, so never move money because of the result. Null if this caller has no such payment. */
     public static @Nullable PaymentsRecord find(DSLContext sql, String caller, String paymentId) {
         return sql.selectFrom(PAYMENTS).where(isPayment(caller, paymentId)).fetchOne();
+    }
+
+    /** As {@link #find}, but {@code paymentId} may also be the payment's second id. No id ever names two payments of a caller. */
+    public static @Nullable PaymentsRecord findByEitherId(DSLContext sql, String caller, String paymentId) {
+        return sql.selectFrom(PAYMENTS)
+                .where(isPayment(caller, paymentId))
+                .unionAll(DSL.selectFrom(PAYMENTS).where(hasSecondId(caller, List.of(paymentId))))
+                .fetchOne();
+    }
+
+    /** The id under which a payment with this second id is stored. Any other id is returned unchanged. */
+    public static String storedId(DSLContext sql, String caller, String paymentId) {
+        return sql.select(PAYMENTS.PAYMENT_ID)
+                .from(PAYMENTS)
+                .where(hasSecondId(caller, List.of(paymentId)))
+                .fetchOptional(PAYMENTS.PAYMENT_ID)
+                .orElse(paymentId);
+    }
+
+    /** Selects the caller's payments whose second id is one of these. */
+    public static Condition hasSecondId(String caller, Collection<String> ids) {
+        return DSL.and(PAYMENTS.CALLER.eq(caller), PAYMENTS.NEWEST_ID.in(ids), PAYMENTS.SECOND_ID.isNotNull());
     }
 
     /** The minor units that the payment's refunds reserve while they await an approval. */

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Reads registered payments, without a lock, and notes their aliases. Thread-safe. */
 public final class Payments implements KnownPayments {
@@ -34,6 +35,7 @@ public final class Payments implements KnownPayments {
      * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
      * @param disputed as {@link Disputes#isDisputed}; if true, the payment's refunds are held
+     * @param secondId the caller's own id, if it was registered after the payment was stored under another; otherwise null
      */
     public record StoredPayment(
             Payment payment,
@@ -41,7 +43,19 @@ public final class Payments implements KnownPayments {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
-            boolean disputed) {
+            boolean disputed,
+            @Nullable String secondId,
+            FileClaims fileClaims) {
+
+        /** Whether this is the payment's first or second id. */
+        public boolean hasId(String paymentId) {
+            return paymentId.equals(payment.paymentId()) || paymentId.equals(secondId);
+        }
+
+        /** Whether the caller has not given the payment an id of its own yet. */
+        public boolean mayGetSecondId() {
+            return secondId == null && (payment.hasProvidersId() || fileClaims.id());
+        }
 
         /** What may still be refunded; never negative. */
         public long refundableMinor() {
@@ -57,7 +71,9 @@ public final class Payments implements KnownPayments {
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
                     row.getExcessMinor(),
-                    Disputes.isDisputed(row));
+                    Disputes.isDisputed(row),
+ row.getSecondId(),
+ new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));
         }
     }
 
@@ -70,8 +86,13 @@ public final class Payments implements KnownPayments {
 
     @Override
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
-        PaymentsRecord row = transactions.read(sql -> PaymentTables.find(sql, caller.value(), paymentId));
+        PaymentsRecord row = transactions.read(sql -> PaymentTables.findByEitherId(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /** See {@link PaymentTables#storedId}. */
+    public String storedId(Caller caller, String paymentId) {
+        return transactions.read(sql -> PaymentTables.storedId(sql, caller.value(), paymentId));
     }
 
     /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */

@@ -100,7 +100,7 @@ public final class Jobs {
                 row.getSentRequest(),
                 row.getCreatedAt(),
                 new SendRequest.CallerFields(
-                        row.getPaymentId(),
+                        Objects.requireNonNullElse(payment.getSecondId(), row.getPaymentId()),
                         row.getRequestedBy() == null ? Objects.requireNonNullElse(row.getReason(), "") : "",
                         metadata(row.getOperationKey(), row.getMetadata()),
                         row.getSendsMetadata(),

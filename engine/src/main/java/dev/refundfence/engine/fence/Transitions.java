@@ -58,7 +58,7 @@ public final class Transitions {
                 .value1());
         MetadataIndex.add(sql, row);
         String actor = Objects.requireNonNullElse(row.getRequestedBy(), "caller " + row.getCaller());
-        appendHistoryAndEvent(sql, row, transition, actor, row.getFailureCode());
+        appendHistoryAndEvent(payment, row, transition, actor, row.getFailureCode());
         if (!transition.to().isClosed()) {
             payment.reserve(row.getAmountMinor());
             // This refund is external money to the payment's other requesters.
@@ -103,7 +103,7 @@ public final class Transitions {
         if (!refund.save(statement)) {
             return false;
         }
-        appendHistoryAndEvent(refund.sql, refund.row, transition, actor, reason);
+        appendHistoryAndEvent(refund.payment, refund.row, transition, actor, reason);
         return true;
     }
 
@@ -147,11 +147,12 @@ public final class Transitions {
     }
 
     private static void appendHistoryAndEvent(
-            DSLContext sql,
+            LockedPayment payment,
             RefundJobsRecord row,
             RefundTransitions.Row transition,
             String actor,
             @Nullable String reason) {
+        DSLContext sql = payment.sql;
         RefundState from = transition.from();
         var historyRow = new RefundTransitionsRecord();
         historyRow.setJobId(row.getId());
@@ -171,7 +172,7 @@ public final class Transitions {
         RecentCommits recentCommits = Transactions.of(sql).recentCommits();
         Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
-            OutboxWriter.publish(sql, transition.event(), row, PaymentTables.paidAmountToldToCaller(row));
+            OutboxWriter.publish(sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

@@ -70,7 +70,8 @@ public final class DisputeInbox {
     }
 
     private Optional<StoredPayment> changePayment(Caller caller, String paymentId, Consumer<LockedPayment> change) {
-        return transactions.write(sql -> Optional.ofNullable(LockedPayment.lock(sql, caller.value(), paymentId))
+        return transactions.write(sql -> Optional.ofNullable(
+                        LockedPayment.lock(sql, caller.value(), PaymentTables.storedId(sql, caller.value(), paymentId)))
                 .filter(payment -> !PaymentTables.toPayment(payment.row()).isMovedAway())
                 .map(payment -> {
                     change.accept(payment);

@@ -3,6 +3,7 @@ package dev.refundfence.engine.intake;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.engine.books.FileClaims;
 import dev.refundfence.engine.books.KnownPayments;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.Payment;
@@ -21,6 +22,7 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jooq.Condition;
@@ -45,22 +47,49 @@ public final class PaymentIntake {
         return register(payment, null);
     }
 
-    /** Like {@link #register(Payment)}, but leaves the amount of a registered payment as it is. For a batch's line. */
-    public RegisterAnswer registerIfUnknown(Payment payment) {
+    /**
+     * Registers the payment of a batch's line, and leaves a registered one as it is. That one may be stored under another id, if the line
+     * has only the provider's id or the payment's second id.
+     *
+     * @param isAmountFromFile whether the provider could not be asked for the captured amount
+     */
+    public RegisterAnswer registerIfUnknown(Payment payment, boolean isAmountFromFile) {
+        var claims = new FileClaims(!payment.hasProvidersId(), isAmountFromFile);
+        return RegisterAnswer.catchingRefusal(() -> {
+            try {
+                return transactions.write(
+                        sql -> new RegisterAnswer.Registered(LockedPayment.insert(sql, payment, claims)));
+            } catch (DuplicateKeyException taken) {
+                Optional<StoredPayment> stored = payments.find(payment.providerRef());
+                requireNoConflict(
+                        payments,
+                        stored.filter(owner -> payment.hasProvidersId())
+                                .map(owner -> payment.withPaymentId(owner.payment().paymentId()))
+                                .orElse(payment));
+                return new RegisterAnswer.AlreadyRegistered(stored.orElseThrow(() -> taken));
+            }
+        });
+    }
+
+    /** Stores a payment as its provider shows it, or raises the stored one's amount. Unlike the caller's registration, it changes no id. */
+    RegisterAnswer registerAsShown(Payment payment) {
         return RegisterAnswer.catchingRefusal(() -> {
             try {
                 return transactions.write(sql -> new RegisterAnswer.Registered(insert(sql, payment, null)));
             } catch (DuplicateKeyException taken) {
                 requireNoConflict(payments, payment);
-                return new RegisterAnswer.AlreadyRegistered(
-                        payments.find(payment.providerRef()).orElseThrow(() -> taken));
+                return transactions.write(
+                        sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, null)));
             }
         });
     }
 
     /**
-     * Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered again with 100.00 after a
-     * further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.
+     * The caller's registration. Stores the payment, or brings the stored one up to date. For example, a payment of 40.00 is registered
+     * again with 100.00 after a further capture. Its captured amount becomes 100.00, and a late repeat of the 40.00 then changes nothing.
+     *
+     * <p>A payment that is stored under the provider's id, or under an id from a file, gets the caller's id as its second id. What only a
+     * file has claimed is {@linkplain #correct corrected}.
      *
      * @param history null if the payment has no earlier refunds
      */
@@ -70,14 +99,67 @@ public final class PaymentIntake {
                 return writeRefusingHistoryConflicts(
                         sql -> new RegisterAnswer.Registered(insert(sql, payment, history)));
             } catch (DuplicateKeyException taken) {
-                requireNoConflict(payments, payment);
-                if (payments.find(payment.providerRef()).isEmpty()) {
-                    throw taken;
-                }
-                return writeRefusingHistoryConflicts(
-                        sql -> new RegisterAnswer.AlreadyRegistered(update(lock(sql, payment), payment, history)));
+                Payment stored = findUpdatable(payment).orElseThrow(() -> taken).payment();
+                return registerAgain(stored, payment, history);
             }
         });
+    }
+
+    private RegisterAnswer registerAgain(Payment stored, Payment payment, @Nullable DeclaredHistory history) {
+        try {
+            return writeRefusingHistoryConflicts(sql -> {
+                LockedPayment locked = LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
+                addSecondIdIfNew(locked, payment);
+                correctFileClaims(locked, payment);
+                return new RegisterAnswer.AlreadyRegistered(update(locked, payment, history));
+            });
+        } catch (DuplicateKeyException taken) {
+            // A concurrent registration has taken one of the two ids.
+            requireNoConflict(payments, payment);
+            throw taken;
+        }
+    }
+
+    /** The stored payment that the caller's registration would update; empty if it is new. Throws a {@link RefusedException} for a conflict. */
+    Optional<StoredPayment> findUpdatable(Payment payment) {
+        Optional<StoredPayment> byId = payments.find(payment.caller(), payment.paymentId());
+        Optional<StoredPayment> byProviderId = payments.find(payment.providerRef())
+                .filter(owner -> owner.payment().caller().equals(payment.caller()));
+        byId.filter(stored -> !stored.fileClaims().any())
+                .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
+        if (byId.isPresent() || byProviderId.filter(StoredPayment::mayGetSecondId).isEmpty()) {
+            requireProviderIdNotTaken(payments, payment);
+        }
+        return byId.or(() -> byProviderId);
+    }
+
+    private static void addSecondIdIfNew(LockedPayment locked, Payment payment) {
+        StoredPayment stored = StoredPayment.of(locked.row());
+        if (stored.hasId(payment.paymentId())) {
+            return;
+        }
+        if (!stored.mayGetSecondId() || !stored.payment().providerRef().equals(payment.providerRef())) {
+            throw providerIdTaken(stored);
+        }
+        if (!locked.trySetSecondId(payment.paymentId())) {
+            throw conflict("payment_id stands for another payment; register this one under another payment_id");
+        }
+        auditCorrection(locked, "added the payment_id " + payment.paymentId());
+    }
+
+    /**
+     * For example, a file said that Adyen had captured 450.00, and the shop registers 45.00. A file's provider id is replaced only while no
+     * refund is open, because that refund was approved for the provider id in the file.
+     */
+    private static void correctFileClaims(LockedPayment locked, Payment payment) {
+        StoredPayment stored = StoredPayment.of(locked.row());
+        boolean isCorrectable = stored.payment().providerRef().equals(payment.providerRef())
+                ? stored.fileClaims().amount() && hasSameSeller(stored.payment(), payment)
+                : stored.fileClaims().id() && stored.reservedMinor() == 0;
+        if (isCorrectable) {
+            correct(locked, payment);
+        }
+        locked.clearFileClaims();
     }
 
     private RegisterAnswer writeRefusingHistoryConflicts(Function<DSLContext, RegisterAnswer> work) {
@@ -96,7 +178,7 @@ public final class PaymentIntake {
     }
 
     private static StoredPayment insert(DSLContext sql, Payment payment, @Nullable DeclaredHistory history) {
-        StoredPayment stored = LockedPayment.insert(sql, payment);
+        StoredPayment stored = LockedPayment.insert(sql, payment, FileClaims.NONE);
         return history == null ? stored : update(lock(sql, payment), payment, history);
     }
 
@@ -153,15 +235,21 @@ public final class PaymentIntake {
 
     /** Throws a {@link RefusedException} if another payment has the provider's id. Its message hides other callers' payment ids. */
     public static void requireProviderIdNotTaken(KnownPayments payments, Payment payment) {
-        Payment owner =
-                payments.find(payment.providerRef()).map(StoredPayment::payment).orElse(payment);
-        if (!owner.caller().equals(payment.caller())) {
-            throw conflict("provider_payment_id is registered by another caller; only its owner can refund a payment");
-        }
-        if (!owner.paymentId().equals(payment.paymentId())) {
-            throw conflict("provider_payment_id is registered already, as payment_id " + owner.paymentId()
-                    + "; one payment has one balance: register further captures and ask for refunds under that id");
-        }
+        payments.find(payment.providerRef()).ifPresent(owner -> {
+            if (!owner.payment().caller().equals(payment.caller())) {
+                throw conflict(
+                        "provider_payment_id is registered by another caller; only its owner can refund a payment");
+            }
+            if (!owner.hasId(payment.paymentId())) {
+                throw providerIdTaken(owner);
+            }
+        });
+    }
+
+    private static RefusedException providerIdTaken(StoredPayment owner) {
+        return conflict("provider_payment_id is registered already, as payment_id "
+                + Objects.requireNonNullElse(owner.secondId(), owner.payment().paymentId())
+                + "; one payment has one balance: register further captures and ask for refunds under that id");
     }
 
     /** Replaces a wrong registration, with an audit entry. Once a send may have paid, only the captured amount can change. */
@@ -179,8 +267,14 @@ public final class PaymentIntake {
 
     private static StoredPayment correct(LockedPayment locked, Payment right) {
         Payment wrong = PaymentTables.toPayment(locked.row());
-        if (wrong.equals(right)) {
+        locked.clearFileClaims();
+        if (wrong.equals(right.withPaymentId(wrong.paymentId()))) {
             return locked.snapshot();
+        }
+        // The first id, such as pi_1, would otherwise lead to another customer's payment.
+        if (locked.secondId() != null && !wrong.providerRef().equals(right.providerRef())) {
+            throw conflict("the payment is also known as " + wrong.paymentId()
+                    + ", so its provider_payment_id stays; register the right payment under another payment_id");
         }
         boolean onlyAmountChanges = isSameExceptAmount(wrong, right);
         // An idempotency key holds only within one seller's account.
@@ -204,16 +298,21 @@ public final class PaymentIntake {
                             + " too low");
         }
 
+        auditCorrection(locked, "was " + describe(wrong));
+        return locked.snapshot();
+    }
+
+    private static void auditCorrection(LockedPayment locked, String detail) {
+        Payment payment = PaymentTables.toPayment(locked.row());
         OperatorActions.record(
                 locked.sql,
                 new OperatorActions.Action(
-                        "caller " + right.caller(),
+                        "caller " + payment.caller(),
                         OperatorActions.Kind.CORRECT_PAYMENT,
                         new OperatorActions.ActionTarget(
-                                right.caller().value(), null, right.paymentId(), right.captured()),
-                        "was " + describe(wrong),
+                                payment.caller().value(), null, payment.paymentId(), payment.captured()),
+                        detail,
                         null));
-        return locked.snapshot();
     }
 
     /**
@@ -287,7 +386,8 @@ public final class PaymentIntake {
     }
 
     private static LockedPayment lock(DSLContext sql, Payment payment) {
-        LockedPayment locked = LockedPayment.lock(sql, payment.caller().value(), payment.paymentId());
+        String caller = payment.caller().value();
+        LockedPayment locked = LockedPayment.lock(sql, caller, PaymentTables.storedId(sql, caller, payment.paymentId()));
         if (locked == null) {
             throw new RefusedException(
                     RefusalCode.PAYMENT_UNKNOWN,

@@ -148,7 +148,7 @@ public final class RefundIntake {
                 : request.payment().providerRef().seller();
         PaymentsRecord payment = named == null
                 ? null
-                : PaymentTables.find(sql, request.key().caller().value(), request.paymentId());
+                : PaymentTables.findByEitherId(sql, request.key().caller().value(), request.paymentId());
         return payment != null && payment.getIdCorrectedAt() == null && !Objects.equals(named, payment.getSeller());
     }
 
@@ -318,9 +318,10 @@ public final class RefundIntake {
     }
 
     /** What {@link #accept(ValidRefundRequest, Requester)} would answer now to an operator's request. Leaves no row, log line or metric. */
-    public AcceptAnswer preview(ValidRefundRequest request, String operator) {
+    public AcceptAnswer preview(ValidRefundRequest asked, String operator) {
         // transactions.read rolls back, so what store writes here is discarded.
         return transactions.read(sql -> {
+            ValidRefundRequest request = withStoredPaymentId(sql, asked);
             LockedPayment payment = lockPayment(sql, request);
             AcceptAnswer stored = replayIfStored(sql, request);
             return stored != null
@@ -328,6 +329,11 @@ public final class RefundIntake {
                     : store(sql, payment, request, new Requester.Operator(operator))
                             .value();
         });
+    }
+
+    /** Replaces a payment's second id by the id under which it is stored. */
+    private static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
+        return request.withPaymentId(PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
     }
 
     /** Null if the request's payment is not registered. */
@@ -738,7 +744,11 @@ public final class RefundIntake {
 
     private static @Nullable AcceptAnswer replayIfStored(DSLContext sql, ValidRefundRequest request) {
         RefundJobsRecord stored = Jobs.find(sql, request.key());
-        return stored == null ? null : answerForStoredKey(sql, stored, request);
+        if (stored == null) {
+            return null;
+        }
+        boolean hasStoredId = stored.getPaymentId().equals(request.paymentId());
+        return answerForStoredKey(sql, stored, hasStoredId ? request : withStoredPaymentId(sql, request));
     }
 
     /**

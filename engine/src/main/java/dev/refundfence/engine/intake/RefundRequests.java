@@ -47,14 +47,17 @@ public record RefundRequests(RefundIntake intake, Payments payments, Registratio
         };
     }
 
-    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest request, Requester requester) {
+    private AcceptAnswer acceptForRegisteredPayment(ValidRefundRequest asked, Requester requester) {
         AcceptAnswer.Accepted accepted =
-                requester instanceof Requester.Shop ? intake.tryToAccept(request, sql -> {}) : null;
+                requester instanceof Requester.Shop ? intake.tryToAccept(asked, sql -> {}) : null;
         if (accepted != null) {
             return accepted;
         }
         StoredPayment stored =
-                payments.find(request.key().caller(), request.paymentId()).orElse(null);
+                payments.find(asked.key().caller(), asked.paymentId()).orElse(null);
+        // The request may name the payment by its second id.
+        ValidRefundRequest request =
+                stored == null ? asked : asked.withPaymentId(stored.payment().paymentId());
         // Another balance than the seen one is refused for good even while the provider is down. Otherwise the
         // request would be repeated until the first refund is cancelled, and then be paid.
         AcceptAnswer.Refused deferral = stored == null ? null : askProviderIfNeeded(request, stored);

@@ -82,16 +82,15 @@ public final class Registrations {
         this.auditLog = new OperatorActions(transactions);
     }
 
-    /** Registers the payment under the request's id. If it is already registered, raises its amount and adds earlier refunds. */
+    /** Registers the payment under the request's id. If it is already registered, updates it: see {@link PaymentIntake#register}. */
     public RegisterAnswer register(ValidPaymentRequest request) {
         return RegisterAnswer.catchingRefusal(() -> register(request, false, null));
     }
 
     /**
-     * Like {@link #register}, but if the caller already has this payment under another payment id, returns that registration, provided that
-     * one of the two ids is simply the provider's own id of the payment. Example: support staff, who know no order number, register
-     * Stripe's pi_1 under the id pi_1. When the caller later calls that payment order-7, it gets the stored one. Two ids of the caller's
-     * own, such as order-7 and order-8, conflict.
+     * Like {@link #register}, but a request that has only the provider's id finds the payment under any id. Example: the caller has
+     * registered Stripe's pi_1 as order-7, and later requests a refund of pi_1. Two ids of the caller's own, such as order-7 and order-8,
+     * conflict.
      *
      * @param requestKey the key of the refund request that carries the payment
      */
@@ -107,23 +106,37 @@ public final class Registrations {
         // asks the provider again, because more may have been captured by now.
         if (stored != null
                 && (matchByProviderId || request.captured() != null)
+                && !isCallersFirstRegistration(request, stored)
                 && addsNothingToStored(request, stored.payment())) {
             return new RegisterAnswer.AlreadyRegistered(stored);
         }
         FoundPayment found = findIfNeeded(request);
-        Payment payment = withStoredId(payments, request, stored, matchByProviderId, found);
-        if (stored == null && found == null && request.earlierRefunds().isEmpty()) {
+        Payment payment = hasCallerChosenId(request)
+                ? resolvePayment(request, found)
+                : withStoredId(payments, request, stored, matchByProviderId, found);
+        // An existing payment's seller has been checked, and another caller's payment must not be read.
+        if (stored == null
+                && found == null
+                && request.earlierRefunds().isEmpty()
+                && payment.seller() != null
+                && intake.findUpdatable(payment).isEmpty()) {
             requireSellerOwns(payment);
         }
         if (request.earlierRefunds().isEmpty() && payment.captured().equals(request.captured())) {
             return intake.register(payment);
         }
         // Check for a conflict first, so that no other refusal reveals details of another caller's payment.
-        PaymentIntake.requireNoConflict(payments, payment);
+        intake.findUpdatable(payment);
         requireAmountCaptured(request, payment);
         return request.earlierRefunds().isEmpty()
                 ? intake.register(payment)
                 : registerWithEarlierRefunds(payment, request.earlierRefunds(), requestKey);
+    }
+
+    /** Whether the request brings the caller's own id, or its own word for what only a file has claimed. */
+    private static boolean isCallersFirstRegistration(ValidPaymentRequest request, StoredPayment stored) {
+        return (hasCallerChosenId(request) && !stored.hasId(request.paymentId()))
+                || (stored.fileClaims().any() && request.captured() != null);
     }
 
     /**
@@ -135,7 +148,6 @@ public final class Registrations {
         if (seller == null) {
             return;
         }
-        PaymentIntake.requireProviderIdNotTaken(payments, payment);
         Payment.ProviderRef at = payment.providerRef();
         var ref = new ValidPaymentRequest.ProviderRef(at.provider(), at.account(), at.providerPaymentId(), seller);
         try {
@@ -184,7 +196,7 @@ public final class Registrations {
         return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().caller().equals(request.caller()))
                 .filter(owner -> !hasCallerChosenId(request)
-                        || owner.payment().paymentId().equals(providersId))
+                        || (owner.payment().hasProvidersId() && owner.secondId() == null))
                 .orElse(null);
     }
 
@@ -278,7 +290,7 @@ public final class Registrations {
                             payment.caller().value(), null, payment.paymentId(), payment.captured()),
                     payment.caller() + ", " + ref.provider() + " " + ref.providerPaymentId(),
                     null));
-            RegisterAnswer answer = intake.register(payment);
+            RegisterAnswer answer = intake.registerAsShown(payment);
             if (answer instanceof RegisterAnswer.Refused) {
                 return answer;
             }
@@ -377,7 +389,7 @@ public final class Registrations {
                 found != null && showsCapturesAndRefunds(stored) ? withHigherCapture(stored, found.captured()) : stored;
         boolean hasFurtherCapture = !current.equals(stored);
         if (hasFurtherCapture) {
-            intake.register(current);
+            intake.registerAsShown(current);
         }
         boolean isRead = withRefunds && canLookUp(stored.providerRef().provider());
         Long foundTotalMinor = found == null ? null : found.refundedMinor();

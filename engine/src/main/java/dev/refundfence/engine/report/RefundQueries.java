@@ -58,9 +58,18 @@ public record RefundQueries(Transactions transactions) {
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
 
-    /** A refund with its caller's reason, metadata and provider fields, which may hold personal data. */
+    private static final Field<String> SECOND_PAYMENT_ID = DSL.field(DSL.select(PAYMENTS.SECOND_ID)
+                    .from(PAYMENTS)
+                    .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID)))
+            .as("second_payment_id");
+
+    /**
+     * A refund with its caller's reason, metadata and provider fields, which may hold personal data.
+     *
+     * @param secondPaymentId see {@link StoredPayment#secondId}
+     */
     public record RefundWithExtras(
-            RefundDetails.Refund refund, ValidRefundRequest.Extras extras, boolean sendsMetadata) {
+            RefundDetails.Refund refund, ValidRefundRequest.Extras extras, boolean sendsMetadata, @Nullable String secondPaymentId) {
 
         /** What goes to the provider with the refund: the provider fields, and then the labels as {@code metadata.NAME}. */
         public Map<String, Object> sentFields() {
@@ -74,7 +83,7 @@ public record RefundQueries(Transactions transactions) {
         /** Without the reason, the metadata and the provider fields. */
         public RefundWithExtras withoutText() {
             return new RefundWithExtras(
-                    refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()), sendsMetadata);
+                    refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()), sendsMetadata, secondPaymentId);
         }
     }
 
@@ -128,7 +137,7 @@ public record RefundQueries(Transactions transactions) {
     }
 
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
-        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"));
+        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {
@@ -141,7 +150,8 @@ public record RefundQueries(Transactions transactions) {
                         metadata,
                         row.get(REFUND_JOBS.BULK),
                         SentFields.providerFields(refund.operationKey(), row.get(REFUND_JOBS.PROVIDER_FIELDS))),
-                row.get(REFUND_JOBS.SENDS_METADATA));
+                row.get(REFUND_JOBS.SENDS_METADATA),
+ row.get(SECOND_PAYMENT_ID));
     }
 
     /** Null if there is no such refund. */

@@ -5,6 +5,7 @@ import static dev.refundfence.engine.db.Filters.within;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
+import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.Transactions;
@@ -153,7 +154,7 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                     equalIfGiven(REFUND_JOBS.CALLER, filter.caller()),
                     VisibleCallers.condition(REFUND_JOBS.CALLER),
                     equalIfGiven(REFUND_JOBS.CURRENCY, filter.currency()),
-                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, filter.ids().paymentId()),
+                    equalIfGiven(REFUND_JOBS.PAYMENT_ID, storedPaymentId(sql, filter)),
                     equalIfGiven(REFUND_JOBS.PROVIDER_REFUND_ID, filter.ids().providerRefundId()),
                     bankReference == null
                             ? DSL.noCondition()
@@ -170,6 +171,12 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                             filter.from(),
                             filter.until()));
             return new SearchPlan(Candidates.of(filter, text, wanted), wanted);
+        }
+
+        private static @Nullable String storedPaymentId(DSLContext sql, RefundFilter filter) {
+            String caller = filter.caller();
+            String paymentId = filter.ids().paymentId();
+            return caller == null || paymentId == null ? paymentId : PaymentTables.storedId(sql, caller, paymentId);
         }
 
         Page page(DSLContext sql, @Nullable PageCursor after, int limit) {

@@ -96,6 +96,8 @@ record SearchText(List<Range> ranges, Condition matches) {
         for (String caller : callers(sql)) {
             ids.addAll(
                     CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.PAYMENT_ID, PAYMENTS.CALLER.eq(caller), text));
+            ids.addAll(
+                    CaseInsensitiveLookup.findIgnoringCase(sql, PAYMENTS.NEWEST_ID, PAYMENTS.CALLER.eq(caller), text));
             ids.addAll(CaseInsensitiveLookup.findIgnoringCase(
                     sql, REFUND_JOBS.OPERATION_KEY, REFUND_JOBS.CALLER.eq(caller), text));
         }
@@ -105,6 +107,7 @@ record SearchText(List<Range> ranges, Condition matches) {
         }
         String number = typed.group(1);
         ids.add(number);
+        ids.add("#" + number);
         Map<String, List<String>> digitsByPrefix = sql
                 .select(REFUND_JOBS.PAYMENT_ID, REFUND_JOBS.OPERATION_KEY)
                 .from(REFUND_JOBS)
@@ -131,8 +134,10 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     /** The payments whose id at the caller or at the provider is one of these. */
     private static List<PaymentsRecord> payments(DSLContext sql, Set<String> ids) {
+        Condition ofAnyCaller = PAYMENTS.CALLER.in(callers(sql));
         return sql.selectFrom(PAYMENTS)
-                .where(PAYMENTS.CALLER.in(callers(sql)), PAYMENTS.PAYMENT_ID.in(ids))
+                .where(ofAnyCaller, PAYMENTS.PAYMENT_ID.in(ids))
+                .union(DSL.selectFrom(PAYMENTS).where(ofAnyCaller, PAYMENTS.NEWEST_ID.in(ids)))
                 .union(DSL.selectFrom(PAYMENTS).where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids)))
                 .fetch();
     }

@@ -9,6 +9,7 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
@@ -41,17 +42,20 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentReviewController {
 
     private final PaymentQueries payments;
+    private final Payments paymentIds;
     private final ReviewService service;
     private final PersonalContent personalContent;
     private final Set<String> callers;
 
     PaymentReviewController(
             PaymentQueries payments,
+            Payments paymentIds,
             ReviewService service,
             PersonalContent personalContent,
             RefundsProperties properties) {
         this.callers = properties.callers().keySet();
         this.payments = payments;
+        this.paymentIds = paymentIds;
         this.service = service;
         this.personalContent = personalContent;
     }
@@ -65,11 +69,12 @@ class PaymentReviewController {
     /**
      * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
      * Excess: by how much reserved, refunded and outside together exceed the captured amount. Seller: on whose account at the provider the
-     * payment was made; null for the merchant's own.
+     * payment was made; null for the merchant's own. Second payment id: the caller's own id, if the payment got it later.
      */
     record Balance(
             String caller,
             String paymentId,
+            @Nullable String secondPaymentId,
             String provider,
             String providerAccount,
             String providerPaymentId,
@@ -87,6 +92,7 @@ class PaymentReviewController {
             return new Balance(
                     payment.caller().value(),
                     payment.paymentId(),
+                    stored.secondId(),
                     payment.providerRef().provider(),
                     payment.providerRef().account(),
                     payment.providerRef().providerPaymentId(),
@@ -106,12 +112,12 @@ class PaymentReviewController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     PaymentResponse getPayment(@PathVariable String caller, @PathVariable String paymentId) {
+        Subject.OfPayment payment = parsePaymentKey(caller, paymentId);
         // A decision is refused unless it quotes the current version. So read the version first: one that is newer than
         // the details would let an operator decide on a change that they have not seen.
-        ReviewStateResponse reviewState =
-                ReviewStateResponse.of(service.reviewStateOrThrow(parsePaymentKey(caller, paymentId)));
+        ReviewStateResponse reviewState = ReviewStateResponse.of(service.reviewStateOrThrow(payment));
         PaymentQueries.Details details =
-                Objects.requireNonNull(payments.details(caller, paymentId), "payments are never deleted");
+                Objects.requireNonNull(payments.details(caller, payment.paymentId()), "payments are never deleted");
         return new PaymentResponse(Balance.of(details.stored()), details.resolutions(), reviewState);
     }
 
@@ -168,10 +174,11 @@ class PaymentReviewController {
     }
 
     // The database ignores trailing blanks, so an unvalidated id could match another payment.
-    private static Subject.OfPayment parsePaymentKey(String caller, String paymentId) {
+    private Subject.OfPayment parsePaymentKey(String caller, String paymentId) {
         if (!Caller.isValid(caller) || !PaymentIds.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }
-        return new Subject.OfPayment(new Caller(caller), paymentId);
+        var owner = new Caller(caller);
+        return new Subject.OfPayment(owner, paymentIds.storedId(owner, paymentId));
     }
 }

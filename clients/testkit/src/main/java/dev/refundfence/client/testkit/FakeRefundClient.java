@@ -48,6 +48,7 @@ public final class FakeRefundClient implements RefundClient {
     private record Payment(NewPayment registered, Money captured, long refundedElsewhereMinor) {}
 
     private final Map<String, Payment> payments = new HashMap<>();
+    private final Map<String, String> storedIdsBySecondId = new HashMap<>();
     private final Map<String, Money> capturedAtProvider = new HashMap<>();
     private final Set<String> keysPaidByOtherSystems = new HashSet<>();
     private final Set<String> keysOfRequestsForAll = new HashSet<>();
@@ -168,7 +169,7 @@ public final class FakeRefundClient implements RefundClient {
 
     @Override
     public Registration register(NewPayment payment) {
-        Registration result = callWithInjectedFaults(() -> storePayment(payment.paymentId(), payment));
+        Registration result = callWithInjectedFaults(() -> storeUnderEitherId(payment));
         return result instanceof Registration.Refused refused
                 ? Registration.fromErrorCode(refused.code(), refused.message())
                 : result;
@@ -177,7 +178,7 @@ public final class FakeRefundClient implements RefundClient {
     @Override
     public Acceptance request(NewRefund request) {
         return callWithInjectedFaults(() -> request.payment() == null
-                ? acceptUnlessKeyIsUsed(request)
+                ? acceptUnlessKeyIsUsed(withPaymentId(request, storedId(request.paymentId())))
                 : registerAndAccept(request.payment(), request));
     }
 
@@ -239,6 +240,24 @@ public final class FakeRefundClient implements RefundClient {
         if (losesNextReply) {
             losesNextReply = false;
             throw new NoAnswerException("the fake service has lost its reply", null);
+        }
+        return result;
+    }
+
+    private String storedId(String paymentId) {
+        return storedIdsBySecondId.getOrDefault(paymentId, paymentId);
+    }
+
+    /** A payment that is stored under the provider's id gets the caller's id as its second id. */
+    private Registration storeUnderEitherId(NewPayment payment) {
+        String id = storedId(payment.paymentId());
+        String providersId = payment.providerPaymentId();
+        boolean getsSecondId = !payments.containsKey(id)
+                && providersId.equals(registeredIdOf(payment))
+                && !storedIdsBySecondId.containsValue(providersId);
+        Registration result = storePayment(getsSecondId ? providersId : id, payment);
+        if (getsSecondId && !(result instanceof Registration.Refused)) {
+            storedIdsBySecondId.put(id, providersId);
         }
         return result;
     }
@@ -324,7 +343,9 @@ public final class FakeRefundClient implements RefundClient {
                     "history_invalid",
                     "payment: earlier_refunds has this request's own key; leave the entry out, or give its provider_refund_id");
         }
-        if (storePayment(id, payment) instanceof Registration.Refused refused && !isRepeat(request, id)) {
+        boolean hasOwnId = !payment.paymentId().equals(payment.providerPaymentId());
+        Registration registration = hasOwnId ? storeUnderEitherId(payment) : storePayment(id, payment);
+        if (registration instanceof Registration.Refused refused && !isRepeat(request, id)) {
             return Acceptance.fromErrorCode(refused.code(), "payment: " + refused.message());
         }
         Payment stored = payments.get(id);
@@ -334,7 +355,11 @@ public final class FakeRefundClient implements RefundClient {
             return Acceptance.fromErrorCode(
                     "operation_key_conflict", "this key's refund is of another seller's payment");
         }
-        return acceptUnlessKeyIsUsed(new NewRefund(
+        return acceptUnlessKeyIsUsed(withPaymentId(request, id));
+    }
+
+    private static NewRefund withPaymentId(NewRefund request, String id) {
+        return new NewRefund(
                 request.key(),
                 id,
                 request.amount(),
@@ -344,7 +369,7 @@ public final class FakeRefundClient implements RefundClient {
                 null,
                 request.all(),
                 request.seenRefundableMinor(),
-                request.providerFields()));
+                request.providerFields());
     }
 
     /** The fake provider cannot be asked for its refunds, as Adyen cannot. */

@@ -1,0 +1,366 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.Together;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.RegisterAnswer;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.report.RefundFilter;
+import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
+import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.engine.types.Requester;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.ValidPaymentRequest;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A file registers a payment of 100.00 at a provider that cannot be asked, and the shop registers the same payment later. */
+@Tag("service")
+class PaymentIdsTest {
+    private static final String OK = "ok";
+    private static final String CONFLICT = "payment_conflict";
+
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    private final StoreFixture store = shop.store;
+    private final Registrations registrations = new Registrations(store.transactions, shop.provider.alone());
+    private final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
+
+    @Test
+    void both_ids_share_one_balance() {
+        payFromFile("debit-1", "debit-1");
+
+        assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(OK);
+
+        assertThat(request("too-much", "order-1", 7_001)).isInstanceOf(AcceptAnswer.Refused.class);
+        assertThat(request("small", "order-1", 500)).isInstanceOf(AcceptAnswer.Accepted.class);
+        assertThat(stored("order-1")).isEqualTo(stored("debit-1"));
+        assertThat(stored("order-1").refundableMinor()).isEqualTo(6_500);
+        assertThat(countPayments()).isOne();
+    }
+
+    @Test
+    void request_under_the_second_id_repeats_the_files_refund() {
+        payFromFile("debit-1", "debit-1");
+        register("order-1", "debit-1", 10_000);
+
+        assertThat(request("ticket", "order-1", 3_000)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isOne();
+    }
+
+    @Test
+    void files_refund_stops_the_shops_duplicate() {
+        payFromFile("debit-1", "debit-1");
+        register("order-1", "debit-1", 10_000);
+
+        assertThat(request("again", "order-1", 3_000)).isInstanceOf(AcceptAnswer.Accepted.class);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isOne();
+    }
+
+    @Test
+    void carried_payment_adds_the_second_id() {
+        payFromFile("debit-1", "debit-1");
+
+        requests.accept(
+                new ValidRefundRequest(
+                        BatchFixture.key("rest"),
+                        "order-1",
+                        euros(7_000),
+                        ValidRefundRequest.Extras.NONE,
+                        payment("order-1", "debit-1", euros(10_000))),
+                Requester.SHOP);
+        shop.runAndSend();
+
+        assertThat(shop.payouts("rest")).isOne();
+        assertThat(stored("order-1").refundableMinor()).isZero();
+    }
+
+    @Test
+    void history_and_lost_dispute_reach_the_same_balance() {
+        payFromFile("debit-1", "debit-1");
+        var voucher = new EarlierRefund(1_000, null, null, null, true);
+        var at = new ValidPaymentRequest.ProviderRef(LEDGER, null, "debit-1");
+
+        assertThat(code(registrations.register(
+                        new ValidPaymentRequest(SHOP, "order-1", at, euros(10_000), List.of(voucher)))))
+                .isEqualTo(OK);
+        store.disputes.reportLoss(SHOP, "order-1", "dispute-1", 2_000L, false);
+
+        assertThat(stored("debit-1").refundableMinor()).isEqualTo(4_000);
+        assertThat(eventPayloads("outside.booked"))
+                .isNotEmpty()
+                .allMatch(event -> event.matches(".*\"second_payment_id\": ?\"order-1\".*"));
+    }
+
+    @Test
+    void refunds_are_listed_under_the_second_id() {
+        payFromFile("debit-1", "debit-1");
+        register("order-1", "debit-1", 10_000);
+        request("small", "order-1", 500);
+
+        assertThat(new RefundSearch(store.transactions)
+                        .page(RefundFilter.ofPayment(SHOP, "order-1"), null, 10)
+                        .items())
+                .extracting(RefundWithExtras::secondPaymentId)
+                .containsExactly("order-1", "order-1");
+        assertThat(eventPayloads("refund.accepted").getLast()).contains("debit-1", "second_payment_id", "order-1");
+    }
+
+    @Test
+    void payment_gets_no_third_id() {
+        payFromFile("debit-1", "debit-1");
+        register("order-1", "debit-1", 10_000);
+
+        assertThat(register("order-2", "debit-1", 10_000)).isEqualTo(CONFLICT);
+    }
+
+    @Test
+    void no_id_names_two_payments() {
+        payFromFile("A-1", "debit-1");
+        register("debit-2", "debit-2", 10_000);
+        register("order-1", "debit-1", 10_000);
+
+        assertThat(List.of(
+                        register("order-1", "debit-2", 10_000),
+                        register("order-1", "debit-3", 10_000),
+                        register("A-1", "debit-2", 10_000),
+                        register("A-1", "debit-3", 10_000)))
+                .containsOnly(CONFLICT);
+    }
+
+    @Test
+    void another_caller_cannot_add_an_id() {
+        payFromFile("debit-1", "debit-1");
+        var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
+
+        assertThat(code(store.paymentIntake.register(new Payment(new Caller("other"), "mine", at, euros(10_000)))))
+                .isEqualTo(CONFLICT);
+        assertThat(stored("debit-1").secondId()).isNull();
+    }
+
+    @Test
+    void correction_by_the_second_id_changes_only_the_amount() {
+        register("debit-1", "debit-1", 10_000);
+        register("order-1", "debit-1", 10_000);
+
+        assertThat(code(registrations.correct(payment("order-1", "debit-2", euros(10_000)))))
+                .isEqualTo(CONFLICT);
+        assertThat(code(registrations.correct(payment("order-1", "debit-1", euros(5_000)))))
+                .isEqualTo(OK);
+        assertThat(stored("debit-1").refundableMinor()).isEqualTo(5_000);
+    }
+
+    @RepeatedTest(5)
+    void one_of_two_concurrent_ids_wins() {
+        register("debit-1", "debit-1", 10_000);
+
+        assertThat(together(() -> register("order-1", "debit-1", 10_000), () -> register("order-2", "debit-1", 10_000)))
+                .containsExactlyInAnyOrder(OK, CONFLICT);
+    }
+
+    @RepeatedTest(5)
+    void one_of_two_concurrent_payments_gets_the_id() {
+        register("debit-1", "debit-1", 10_000);
+
+        assertThat(together(() -> register("order-1", "debit-1", 10_000), () -> register("order-1", "debit-2", 10_000)))
+                .containsExactlyInAnyOrder(OK, CONFLICT);
+    }
+
+    @RepeatedTest(5)
+    void concurrent_repeats_both_succeed() {
+        register("debit-1", "debit-1", 10_000);
+        Callable<String> registration = () -> register("order-1", "debit-1", 10_000);
+
+        assertThat(together(registration, registration)).containsExactly(OK, OK);
+        assertThat(countPayments()).isOne();
+    }
+
+    @Test
+    void waiting_line_follows_the_shops_registration() {
+        shop.approved(List.of(carrying("ticket", "debit-1", "debit-1", 3_000L)));
+        register("order-1", "debit-1", 10_000);
+
+        shop.runAndSend();
+
+        assertThat(shop.payouts("ticket")).isOne();
+        assertThat(stored("order-1").refundableMinor()).isEqualTo(7_000);
+    }
+
+    @Test
+    void lines_under_both_ids_share_one_balance() {
+        payFromFile("debit-1", "debit-1");
+        register("order-1", "debit-1", 10_000);
+
+        long id = shop.checked(ANN, List.of(line("a", "order-1", 6_500L), line("b", "debit-1", 501L)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(null, "exceeds_refundable");
+    }
+
+    @Test
+    void only_the_first_registration_lowers_a_files_amount() {
+        payFromFile("order-1", "debit-1");
+
+        register("order-1", "debit-1", 4_500);
+        register("order-1", "debit-1", 4_000);
+
+        assertThat(stored("order-1").payment().captured()).isEqualTo(euros(4_500));
+    }
+
+    @Test
+    void amount_stays_above_what_has_left() {
+        payFromFile("debit-1", "debit-1");
+        StoredPayment before = stored("debit-1");
+
+        assertThat(register("order-1", "debit-1", 2_999)).isEqualTo("amount_invalid");
+
+        assertThat(stored("debit-1")).isEqualTo(before);
+    }
+
+    @Test
+    void amount_that_the_provider_showed_is_not_lowered() {
+        var at = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
+        store.paymentIntake.registerIfUnknown(new Payment(SHOP, "A-1", at, euros(10_000)), false);
+
+        assertThat(register("order-1", "debit-1", 4_500)).isEqualTo(OK);
+
+        assertThat(stored("order-1").payment().captured()).isEqualTo(euros(10_000));
+    }
+
+    @Test
+    void files_currency_is_corrected_if_nothing_was_sent() {
+        submitFromFile("order-1", "debit-1");
+        store.cancels.cancel(BatchFixture.key("ticket"));
+        var dollars = new Money(9_000, "USD");
+
+        registrations.register(payment("order-1", "debit-1", dollars));
+
+        assertThat(stored("order-1").payment().captured()).isEqualTo(dollars);
+    }
+
+    @Test
+    void files_provider_id_is_corrected_once_its_refund_has_ended_unpaid() {
+        submitFromFile("order-1", "debit-9");
+        assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
+        store.cancels.cancel(BatchFixture.key("ticket"));
+
+        assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(OK);
+
+        assertThat(stored("order-1").payment().providerRef().providerPaymentId())
+                .isEqualTo("debit-1");
+    }
+
+    @Test
+    void paid_payment_keeps_its_provider_id_and_currency() {
+        payFromFile("order-1", "debit-9");
+
+        assertThat(register("order-1", "debit-1", 10_000)).isEqualTo(CONFLICT);
+        assertThat(code(registrations.register(payment("order-1", "debit-9", new Money(10_000, "USD")))))
+                .isEqualTo(CONFLICT);
+    }
+
+    @Test
+    void number_sign_is_ignored_only_for_an_unknown_id() {
+        register("1001", "debit-1", 10_000);
+        register("1002", "debit-2", 10_000);
+        register("#1002", "debit-3", 10_000);
+
+        shop.approved(List.of(line("a", "#1001", 1_000L), line("b", "#1002", 2_000L)));
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isEqualTo(2);
+        assertThat(List.of(stored("1001"), stored("1002"), stored("#1002")))
+                .extracting(StoredPayment::refundedMinor)
+                .containsExactly(1_000L, 0L, 2_000L);
+    }
+
+    @Test
+    void occasion_pays_both_spellings_once() {
+        register("1001", "debit-1", 10_000);
+        var keys = new OccasionKeys("Late show");
+        shop.approved(List.of(line(keys.keyOf("", "#1001", null).value(), "#1001", 1_000L)));
+        long second = shop.approved(List.of(line(keys.keyOf("", "1001", null).value(), "1001", 1_000L)));
+
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isOne();
+        assertThat(shop.lines(second)).extracting(LineResult::verdict).containsExactly(LineVerdict.KNOWN);
+    }
+
+    /** The file's refund of 30.00 is accepted under the key "ticket", and not sent yet. */
+    private void submitFromFile(String paymentId, String providerPaymentId) {
+        shop.approved(List.of(carrying("ticket", paymentId, providerPaymentId, 3_000L)));
+        shop.runWithoutSends();
+    }
+
+    private void payFromFile(String paymentId, String providerPaymentId) {
+        submitFromFile(paymentId, providerPaymentId);
+        shop.runAndSend();
+        assertThat(shop.payouts("ticket")).isOne();
+    }
+
+    private String register(String paymentId, String providerPaymentId, long capturedMinor) {
+        return code(registrations.register(payment(paymentId, providerPaymentId, euros(capturedMinor))));
+    }
+
+    private static String code(RegisterAnswer answer) {
+        return answer instanceof RegisterAnswer.Refused refused ? refused.code().word() : OK;
+    }
+
+    private static ValidPaymentRequest payment(String paymentId, String providerPaymentId, Money captured) {
+        return new ValidPaymentRequest(
+                SHOP, paymentId, new ValidPaymentRequest.ProviderRef(LEDGER, null, providerPaymentId), captured);
+    }
+
+    private AcceptAnswer request(String key, String paymentId, long minor) {
+        return requests.accept(StoreFixture.request(key, paymentId, euros(minor)), Requester.SHOP);
+    }
+
+    private StoredPayment stored(String paymentId) {
+        return store.payments.find(SHOP, paymentId).orElseThrow();
+    }
+
+    private int countPayments() {
+        return store.transactions.read(sql -> sql.fetchCount(PAYMENTS));
+    }
+
+    private List<String> eventPayloads(String type) {
+        return store.transactions.read(sql -> sql.selectFrom(OUTBOX_EVENTS)
+                .where(OUTBOX_EVENTS.TYPE.eq(type))
+                .orderBy(OUTBOX_EVENTS.ID)
+                .fetch(OUTBOX_EVENTS.PAYLOAD));
+    }
+
+    private static List<String> together(Callable<String> one, Callable<String> other) {
+        return Together.run(List.of(one, other));
+    }
+
+    private static Money euros(long minor) {
+        return new Money(minor, "EUR");
+    }
+}
