@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,9 @@ final class BatchFileParser implements Iterator<BatchLine> {
     private final List<String> header;
     private final RoundedIds providerPaymentIds = new RoundedIds();
     private @Nullable CsvRow nextRow;
-    private int linesRead;
+    private int rowsRead;
+    private @Nullable Fields rowAbove;
+    private @Nullable BatchLine nextLine;
 
     /** One line's cells in our own format. */
     private record Fields(List<String> header, List<String> cells) {
@@ -85,13 +88,26 @@ final class BatchFileParser implements Iterator<BatchLine> {
             csv.allowUndecodable();
         }
         nextRow = firstRow(csv);
+        nextLine = readLine();
     }
 
     static boolean hasOwnFormat(CsvFile csv) {
         return csv.header().contains("operation_key");
     }
 
-    static CsvRow firstRow(CsvFile csv) {
+    /** Passes each row of an export to {@code action}, and returns their number. Throws a {@link RefusedFileException} at a damaged row. */
+    static int forEachExportRow(CsvFile csv, Consumer<CsvRow> action) {
+        csv.allowUnnamedColumns();
+        csv.allowUndecodable();
+        int rows = 0;
+        for (CsvRow row = firstRow(csv); row != null; row = csv.next()) {
+            requireIntact(row, ++rows);
+            action.accept(row);
+        }
+        return rows;
+    }
+
+    private static CsvRow firstRow(CsvFile csv) {
         CsvRow row = csv.next();
         if (row == null) {
             throw new RefusedFileException(BatchProblem.NO_LINES, 2, "the file has no line below its header");
@@ -144,8 +160,12 @@ final class BatchFileParser implements Iterator<BatchLine> {
                                 "provider_account",
                                 "seller",
                                 majorOrMinorColumn("captured"),
-                                "reason"))
-                : new Columns(List.of("operation_key", "payment_id", amount), List.of("currency", "reason"));
+                                "reason",
+                                BatchLine.ORDER_NUMBER_COLUMN,
+                                BatchLine.CUSTOMER_COLUMN))
+                : new Columns(
+                        List.of("operation_key", "payment_id", amount),
+                        List.of("currency", "reason", BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN));
     }
 
     /** The header's name for the column {@code amount} or {@code captured}: with the suffix {@code _minor} if it has that variant. */
@@ -179,16 +199,40 @@ final class BatchFileParser implements Iterator<BatchLine> {
 
     @Override
     public boolean hasNext() {
-        return nextRow != null;
+        return nextLine != null;
     }
 
     @Override
     public BatchLine next() {
-        CsvRow row = nextRow;
-        if (row == null) {
+        BatchLine line = nextLine;
+        if (line == null) {
             throw new NoSuchElementException();
         }
-        requireIntact(row, ++linesRead);
+        nextLine = readLine();
+        return line;
+    }
+
+    /** Null at the end of the file. */
+    private @Nullable BatchLine readLine() {
+        while (nextRow != null) {
+            CsvRow row = nextRow;
+            Fields fields = readFields(row);
+            nextRow = csv.next();
+            if (nextRow == null) {
+                requireCompleteEnd(row);
+                providerPaymentIds.requireIntactColumn();
+            }
+            if (export == null || export.isLine(row)) {
+                BatchLine line = parseLine(row, fields);
+                rowAbove = fields;
+                return line;
+            }
+        }
+        return null;
+    }
+
+    private Fields readFields(CsvRow row) {
+        requireIntact(row, ++rowsRead);
         List<String> cells = export == null ? header.stream().map(row::text).toList() : export.translate(row);
         if (cells.stream().anyMatch(TextFiles::isUndecodable)) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
@@ -201,16 +245,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
         }
         var fields = new Fields(header, cells);
         providerPaymentIds.add(row.number(), fields.text("provider_payment_id"));
-        nextRow = csv.next();
-        if (nextRow == null) {
-            requireCompleteEnd(row);
-            providerPaymentIds.requireIntactColumn();
-        }
-        return parseLine(row, fields);
+        return fields;
     }
 
     /** {@code position} counts the file's lines from 1, without its header and empty rows. */
-    static void requireIntact(CsvRow row, int position) {
+    private static void requireIntact(CsvRow row, int position) {
         String error = row.error();
         if (TextFiles.WRONG_ENCODING.equals(error)) {
             throw new RefusedFileException(BatchProblem.FILE_UNREADABLE, row.number(), TextFiles.WRONG_ENCODING);
@@ -254,6 +293,10 @@ final class BatchFileParser implements Iterator<BatchLine> {
         if (export == null && key.isEmpty() && row.text("outcome").equals(LineResult.Outcome.SKIPPED.word())) {
             return new BatchLine.LeftOut(row.number(), fields.cells(), row.text("detail"));
         }
+        if (export == null && continuesRowAbove(fields)) {
+            return new BatchLine.LeftOut(
+                    row.number(), fields.cells(), "amount: empty, because this row continues the line above");
+        }
         try {
             InvalidValueException error = export == null ? null : export.errorOf(row);
             if (error != null) {
@@ -271,6 +314,18 @@ final class BatchFileParser implements Iterator<BatchLine> {
                     wrong.code.word(),
                     wrong.text);
         }
+    }
+
+    /** An order export has a row for each item, and the amount and currency only in the order's first row. */
+    private boolean continuesRowAbove(Fields row) {
+        Fields above = rowAbove;
+        return above != null
+                && row.optional("operation_key") != null
+                && row.optional(majorOrMinorColumn("amount")) == null
+                && row.optional("currency") == null
+                && row.text("operation_key").equals(above.text("operation_key"))
+                && ID_COLUMNS.stream()
+                        .allMatch(id -> row.optional(id) == null || row.text(id).equals(above.text(id)));
     }
 
     private BatchLine.Request parseRequest(Fields row) throws InvalidValueException {
@@ -299,6 +354,11 @@ final class BatchFileParser implements Iterator<BatchLine> {
         header.stream()
                 .filter(column -> isMetadata(column) && row.optional(column) != null)
                 .forEach(column -> metadata.put(column.substring(METADATA_PREFIX.length()), row.text(column)));
+        if (row.optional(majorOrMinorColumn("amount")) == null) {
+            throw new InvalidValueException(
+                    LineError.AMOUNT_UNREADABLE,
+                    "the amount is empty; fill it in, or remove the rows without an amount");
+        }
         boolean isAll = row.text(majorOrMinorColumn("amount")).equalsIgnoreCase("all");
         return new BatchLine.Request(
                 new OperationKey(key),
@@ -312,7 +372,16 @@ final class BatchFileParser implements Iterator<BatchLine> {
                 reason,
                 metadata,
                 parseProviderFields(row),
-                BatchLine.ExportFacts.NONE);
+                parseExportFacts(row));
+    }
+
+    /** Reads them from the line's cells, so that an uploaded result file gets the same warnings as its export. */
+    private static BatchLine.ExportFacts parseExportFacts(Fields row) {
+        String shownMinor = row.text(MappedExport.SHOWN_MINOR_COLUMN);
+        return new BatchLine.ExportFacts(
+                row.optional(MappedExport.ITEM_COLUMN) != null,
+                WHOLE_NUMBER.matcher(shownMinor).matches() ? Long.valueOf(shownMinor) : null,
+                row.optional(MappedExport.REFUNDED_COLUMN) != null);
     }
 
     /** The payment to register before it is refunded; null if the line's {@code provider*}, {@code seller} and {@code captured} cells are all empty. */

@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Turns an uploaded file into a batch, and a batch into its result file (the lines with their outcomes). Memory does not grow with the
- * file. Thread-safe.
+ * Turns an uploaded file into a batch, and a batch into its result file (the lines with their outcomes). No file is held in
+ * memory. Thread-safe.
  */
 @Component
 public final class BatchFileService {
@@ -98,7 +98,7 @@ public final class BatchFileService {
             table.receive(bytes);
             try (CsvFile csv = table.openCsv()) {
                 if (!BatchFileParser.hasOwnFormat(csv)) {
-                    ExportSummary.read(name, csv, null);
+                    ExportSummary.read(name, table, providers, null);
                     return new Received.Waiting(waitingFiles.keep(operator, name, table.openBytes()));
                 }
             }
@@ -118,9 +118,7 @@ public final class BatchFileService {
             if (name == null) {
                 return Optional.empty();
             }
-            try (CsvFile csv = table.openCsv()) {
-                return Optional.of(ExportSummary.read(name, csv, statusColumn));
-            }
+            return Optional.of(ExportSummary.read(name, table, providers, statusColumn));
         });
     }
 
@@ -178,9 +176,8 @@ public final class BatchFileService {
     private BatchUploads.Uploaded store(
             String caller, @Nullable String operator, String name, UploadedTable table, ExportMapping mapping)
             throws IOException {
-        MappedExport export;
+        MappedExport export = mapping.isGiven() ? new MappedExport(table, mapping, providers) : null;
         try (CsvFile csv = table.openCsv()) {
-            export = mapping.isGiven() ? new MappedExport(ExportColumns.of(csv), mapping, providers) : null;
             new BatchFileParser(csv, new Caller(caller), export).forEachRemaining(line -> {});
         }
         try (CsvFile csv = table.openCsv()) {

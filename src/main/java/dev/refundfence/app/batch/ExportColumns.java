@@ -4,12 +4,11 @@ import dev.refundfence.csv.CsvFile;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The columns of an export, and what we know of the names that providers and shop systems give them.
+ * The columns of an export.
  *
  * @param names as the file has them, but unique: the fifth column is "column 5" if it has no name, and "Amount (column 5)" if another is
  *     named Amount too
@@ -17,56 +16,6 @@ import java.util.stream.Stream;
 record ExportColumns(List<String> names) {
     /** In place of a column's position. */
     static final int NONE = -1;
-
-    /** The {@link #statusWord} of an empty cell. */
-    static final String EMPTY_STATUS = "empty";
-
-    // Shopify has "Financial Status", WooCommerce "Order Status", and Adyen's accounting report "Record Type".
-    private static final List<String> STATUS_NAMES =
-            List.of("payment status", "financial status", "status", "order status", "record type");
-
-    // A payment that is pending or not captured may still be paid. Its line stays in the batch, so that it is not
-    // forgotten.
-    private static final Set<String> UNPAID_STATUSES = Set.of(
-            EMPTY_STATUS,
-            "blocked",
-            "canceled",
-            "cancelled",
-            "created",
-            "declined",
-            "denied",
-            "error",
-            "expired",
-            "failed",
-            "incomplete",
-            "open",
-            "refused",
-            "rejected",
-            "requires action",
-            "requires confirmation",
-            "requires payment method",
-            "unpaid",
-            "voided");
-
-    // The money has gone back, perhaps by bank transfer, or at a provider that cannot be asked. The check would not
-    // notice.
-    private static final Set<String> RETURNED_STATUSES = Set.of(
-            "chargeback",
-            "charged back",
-            "chargedback",
-            "dispute lost",
-            "fully refunded",
-            "refund",
-            "refunded",
-            "refunded externally",
-            "refundedexternally",
-            "reversal",
-            "reversed",
-            "second chargeback",
-            "secondchargeback",
-            "sent for refund",
-            "sentforrefund",
-            "wc-refunded");
 
     static ExportColumns of(CsvFile csv) {
         List<String> written = csv.headerAsWritten();
@@ -87,6 +36,10 @@ record ExportColumns(List<String> names) {
                 .toList());
     }
 
+    List<String> lowerCaseNames() {
+        return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
+    }
+
     /** The position from 0 of the column with this name, in any case; {@link #NONE} if there is none. */
     int positionOf(String name) {
         return IntStream.range(0, names.size())
@@ -103,20 +56,5 @@ record ExportColumns(List<String> names) {
                 .map(names::get)
                 .findFirst()
                 .orElse("");
-    }
-
-    /** Empty if no column has a usual name of a status. */
-    String usualStatusColumn() {
-        return firstOf(STATUS_NAMES.toArray(String[]::new));
-    }
-
-    /** A status as it is compared: "Partially_Refunded" is "partially refunded". */
-    static String statusWord(String cell) {
-        String word = cell.toLowerCase(Locale.ROOT).replaceAll("[\\s_,]+", " ").strip();
-        return word.isEmpty() ? EMPTY_STATUS : word;
-    }
-
-    static boolean isLeftOutByDefault(String statusWord) {
-        return UNPAID_STATUSES.contains(statusWord) || RETURNED_STATUSES.contains(statusWord);
     }
 }

@@ -24,6 +24,9 @@ import org.springframework.web.bind.annotation.BindParam;
  * @param reason The reason of every refund. Some providers show it to the customer.
  * @param seller The seller on whose account all the payments are, such as {@code acct_…} for direct charges of Stripe Connect.
  * @param sellerColumn Instead of {@code seller}: the column with each payment's seller. An empty cell stands for your own account.
+ * @param orderNumberColumn The column with your order number, which support can search for. The default is the column named Order Number, or
+ *     similar. Give it empty for none.
+ * @param customerColumn The column with the customer's name or email address, which support can search for. By default none is stored.
  */
 public record ExportMapping(
         @Nullable String occasion,
@@ -40,11 +43,13 @@ public record ExportMapping(
         @Nullable String statuses,
         @Nullable String reason,
         @Nullable String seller,
-        @BindParam("seller_column") @Nullable String sellerColumn) {
+        @BindParam("seller_column") @Nullable String sellerColumn,
+        @BindParam("order_number_column") @Nullable String orderNumberColumn,
+        @BindParam("customer_column") @Nullable String customerColumn) {
 
     /** For a file in our own format. */
-    static final ExportMapping NONE =
-            new ExportMapping(null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+    static final ExportMapping NONE = new ExportMapping(
+            null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     boolean isGiven() {
         return !equals(NONE);

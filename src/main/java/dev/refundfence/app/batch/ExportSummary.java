@@ -2,13 +2,14 @@ package dev.refundfence.app.batch;
 
 import dev.refundfence.core.Truncate;
 import dev.refundfence.csv.CsvFile;
-import dev.refundfence.csv.CsvRow;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.provider.ExportFormat;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +17,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lines without the header and empty rows
  * @param statusColumn the column whose values {@code statuses} counts; empty for none
- * @param statuses at most 30, in the file's order
+ * @param statuses at most 30, in the file's order. Rows that are certainly not payments are not counted
  */
 public record ExportSummary(
         String name, int lines, List<Column> columns, String statusColumn, List<Status> statuses, Guess guess) {
     private static final int MAX_SAMPLES = 3;
     private static final int MAX_SAMPLE_LENGTH = 40;
     private static final int MAX_STATUSES = 30;
-    private static final Pattern STRIPES_ID = Pattern.compile("(ch|py|pi)_\\w+");
-    private static final Pattern MOLLIES_ID = Pattern.compile("tr_\\w+");
 
     /** {@code samples}: its first different values, shortened; empty if every cell is. */
     public record Column(String name, List<String> samples) {}
@@ -38,36 +37,56 @@ public record ExportSummary(
      * @param currency only if every line has the same
      */
     public record Guess(
-            String provider, String idColumn, String amountColumn, String currencyColumn, String currency) {}
+            String provider,
+            String idColumn,
+            String amountColumn,
+            String currencyColumn,
+            String currency,
+            String orderNumberColumn) {}
 
     /**
      * Reads the whole file, and throws a {@link RefusedFileException} if it is damaged.
      *
      * @param chosenStatusColumn null for the column with a usual name
      */
-    static ExportSummary read(String name, CsvFile csv, @Nullable String chosenStatusColumn) {
-        ExportColumns names = ExportColumns.of(csv);
-        csv.allowUnnamedColumns();
-        csv.allowUndecodable();
-        String statusColumn =
-                chosenStatusColumn == null ? names.usualStatusColumn() : names.firstOf(chosenStatusColumn);
-        int statusPosition = names.positionOf(statusColumn);
-        List<Column> columns = names.names().stream()
-                .map(column -> new Column(column, new ArrayList<>()))
-                .toList();
-        Map<String, Status> statuses = new LinkedHashMap<>();
-        int lines = 0;
-        for (CsvRow row = BatchFileParser.firstRow(csv); row != null; row = csv.next()) {
-            BatchFileParser.requireIntact(row, ++lines);
-            for (int i = 0; i < columns.size(); i++) {
-                addSample(columns.get(i).samples(), row.cell(i));
-            }
-            if (statusPosition != ExportColumns.NONE) {
-                count(statuses, row.cell(statusPosition));
-            }
+    static ExportSummary read(
+            String name, UploadedTable table, Providers providers, @Nullable String chosenStatusColumn)
+            throws IOException {
+        ExportColumns names;
+        List<Column> columns;
+        int lines;
+        try (CsvFile csv = table.openCsv()) {
+            names = ExportColumns.of(csv);
+            columns = names.names().stream()
+                    .map(column -> new Column(column, new ArrayList<>()))
+                    .toList();
+            lines = BatchFileParser.forEachExportRow(csv, row -> {
+                for (int i = 0; i < columns.size(); i++) {
+                    addSample(columns.get(i).samples(), row.cell(i));
+                }
+            });
         }
+        List<String> likelyProviders = findLikelyProviders(names, columns, providers);
+        ExportFormat format = likelyProviders.isEmpty()
+                ? ExportFormat.NONE
+                : providers.get(likelyProviders.getFirst()).exportFormat();
+        var export = new RecognizedExport(names, format);
+        String statusColumn = chosenStatusColumn == null ? export.statusColumn() : names.firstOf(chosenStatusColumn);
+        var guess = new Guess(
+                // With two accounts at one provider, only the uploader knows which has taken the payments.
+                likelyProviders.size() == 1 ? likelyProviders.getFirst() : "",
+                export.isFromProvider() ? export.providerPaymentIdColumn() : firstColumnWithIds(format, columns),
+                export.amountColumn(),
+                export.currencyColumn(),
+                onlyCurrency(export.currencyColumn(), columns),
+                export.orderNumberColumn());
         return new ExportSummary(
-                name, lines, columns, statusColumn, List.copyOf(statuses.values()), guess(names, columns));
+                name,
+                lines,
+                columns,
+                statusColumn,
+                countStatuses(table, export, names.positionOf(statusColumn)),
+                guess);
     }
 
     private static void addSample(List<String> samples, String cell) {
@@ -79,44 +98,59 @@ public record ExportSummary(
         }
     }
 
-    private static void count(Map<String, Status> statuses, String cell) {
-        String word = ExportColumns.statusWord(cell);
+    private static List<Status> countStatuses(UploadedTable table, RecognizedExport export, int column)
+            throws IOException {
+        if (column == ExportColumns.NONE) {
+            return List.of();
+        }
+        Map<String, Status> statuses = new LinkedHashMap<>();
+        try (CsvFile csv = table.openCsv()) {
+            BatchFileParser.forEachExportRow(csv, row -> {
+                if (export.whyNotAPayment(row) == null) {
+                    count(statuses, row.cell(column), export);
+                }
+            });
+        }
+        return List.copyOf(statuses.values());
+    }
+
+    private static void count(Map<String, Status> statuses, String cell, RecognizedExport export) {
+        String word = RecognizedExport.statusWord(cell);
         Status seen = statuses.get(word);
         if (seen != null) {
             statuses.put(word, new Status(word, seen.asWritten(), seen.lines() + 1, seen.isLeftOutByDefault()));
         } else if (statuses.size() < MAX_STATUSES) {
             statuses.put(
-                    word,
-                    new Status(
-                            word, Truncate.text(cell, MAX_SAMPLE_LENGTH), 1, ExportColumns.isLeftOutByDefault(word)));
+                    word, new Status(word, Truncate.text(cell, MAX_SAMPLE_LENGTH), 1, export.isLeftOutByDefault(word)));
         }
     }
 
-    // Stripe's and Mollie's ids show whose they are, in a shop system's export too. Adyen's and PayPal's columns are
-    // known by name.
-    private static Guess guess(ExportColumns names, List<Column> columns) {
-        String amount = names.firstOf("amount", "gross", "main amount", "value", "total", "order total");
-        String currencyColumn = names.firstOf("currency", "main currency", "order currency");
-        List<String> currencies = currencyColumn.isEmpty()
-                ? List.of()
-                : columns.get(names.positionOf(currencyColumn)).samples();
-        String currency = currencies.size() == 1 ? currencies.getFirst().toUpperCase(Locale.ROOT) : "";
-        Map<String, String> idColumnByProvider = new LinkedHashMap<>();
-        idColumnByProvider.put("stripe", firstColumnWith(STRIPES_ID, columns));
-        idColumnByProvider.put("mollie", firstColumnWith(MOLLIES_ID, columns));
-        idColumnByProvider.put("adyen", names.firstOf("psp reference"));
-        idColumnByProvider.put("paypal", names.firstOf("gross").isEmpty() ? "" : names.firstOf("transaction id"));
-        return idColumnByProvider.entrySet().stream()
-                .filter(id -> !id.getValue().isEmpty())
-                .map(id -> new Guess(id.getKey(), id.getValue(), amount, currencyColumn, currency))
-                .findFirst()
-                .orElse(new Guess("", "", amount, currencyColumn, currency));
+    /** The providers that recognize the header. If none does, those whose ids fill a column, as in a shop system's export. */
+    private static List<String> findLikelyProviders(ExportColumns names, List<Column> columns, Providers providers) {
+        List<String> exporters = RecognizedExport.findExporters(names, providers);
+        if (!exporters.isEmpty()) {
+            return exporters;
+        }
+        return providers.names().stream()
+                .filter(provider -> !firstColumnWithIds(providers.get(provider).exportFormat(), columns)
+                        .isEmpty())
+                .sorted()
+                .toList();
     }
 
-    private static String firstColumnWith(Pattern id, List<Column> columns) {
+    private static String onlyCurrency(String currencyColumn, List<Column> columns) {
         return columns.stream()
                 .filter(column ->
-                        !column.samples().isEmpty() && column.samples().stream().allMatch(id.asMatchPredicate()))
+                        column.name().equals(currencyColumn) && column.samples().size() == 1)
+                .map(column -> column.samples().getFirst().toUpperCase(Locale.ROOT))
+                .findFirst()
+                .orElse("");
+    }
+
+    private static String firstColumnWithIds(ExportFormat format, List<Column> columns) {
+        return columns.stream()
+                .filter(column ->
+                        !column.samples().isEmpty() && column.samples().stream().allMatch(format::isPaymentId))
                 .map(Column::name)
                 .findFirst()
                 .orElse("");

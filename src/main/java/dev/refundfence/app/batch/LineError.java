@@ -16,6 +16,8 @@ public enum LineError implements LowerCaseEnum {
     AMOUNT_UNREADABLE,
     /** A row of an export has an item or an amount, but no status. */
     STATUS_EMPTY,
+    /** An export has several captures of the line's payment, so no row has the whole amount. */
+    SEVERAL_CAPTURES,
     /** The reason has more than 500 characters. */
     REASON_TOO_LONG
 }

@@ -5,11 +5,16 @@ import static dev.refundfence.app.batch.ExportColumns.NONE;
 import dev.refundfence.app.text.AmountParser;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
+import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
+import dev.refundfence.engine.batch.BatchLine;
 import dev.refundfence.engine.batch.OccasionKeys;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.provider.ExportFormat;
+import dev.refundfence.provider.ExportFormat.Status;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,12 +29,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Translates the rows of an export into lines of our own format, so that one parser judges both. For example, with one amount for all,
- * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The row's number, item and status follow, in columns such as {@code
- * export.status}. No other cell is kept, because it may name a person. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
+ * Stripe's row {@code ch_1,45.00,Paid} becomes {@code KEY,stripe,ch_1,20.00,EUR}. The order number and, if the uploader chooses,
+ * the customer follow, and then the row's number, item and status in columns such as {@code export.status}. No other cell is kept, because
+ * it may name a person. The result file has these lines, so it can be corrected and uploaded without a mapping. Immutable.
  */
 final class MappedExport {
-    /** Begins the name of each column that only helps to find the export's row. */
+    /** Begins the name of each column that describes the export's row. Such a column can add or remove a warning, and nothing else. */
     static final String COLUMN_PREFIX = "export.";
+
+    static final String ITEM_COLUMN = COLUMN_PREFIX + "item";
+    static final String SHOWN_MINOR_COLUMN = COLUMN_PREFIX + "shown_minor";
+    static final String REFUNDED_COLUMN = COLUMN_PREFIX + "refunded";
 
     private static final int MAX_OCCASION_LENGTH = 100;
     private static final Pattern LOOKS_LIKE_AN_ID = Pattern.compile("(?=.*\\d)[\\w-]{10,}");
@@ -37,6 +47,7 @@ final class MappedExport {
     private static final Pattern POINTS_THEN_COMMA = Pattern.compile("[1-9]\\d{0,2}(\\.\\d{3})+,\\d{2}");
 
     private final ExportColumns columns;
+    private final RecognizedExport recognized;
     private final String occasion;
     private final OccasionKeys keys;
     private final String provider;
@@ -52,13 +63,24 @@ final class MappedExport {
     private final int capturedColumn;
     private final int itemColumn;
     private final int statusColumn;
+    private final int orderNumberColumn;
+    private final int customerColumn;
+    // What the file says about a payment is read from these, which the uploader need not have named.
+    private final int shownIdColumn;
+    private final int shownStatusColumn;
+    private final int shownAmountColumn;
+    private final int shownCurrencyColumn;
+    private final boolean canAskProvider;
+    private final PaymentRows paymentRows;
     // Empty for the default.
     private final NavigableSet<String> statuses = new TreeSet<>();
     private final Map<String, Function<CsvRow, String>> cellByOwnColumn = new LinkedHashMap<>();
 
-    /** Throws a {@link RefusedFileException} if the mapping is incomplete, or does not fit the file. */
-    MappedExport(ExportColumns columns, ExportMapping mapping, Providers providers) {
-        this.columns = columns;
+    /** Reads the whole file. Throws a {@link RefusedFileException} if it is damaged, or the mapping is incomplete or does not fit it. */
+    MappedExport(UploadedTable table, ExportMapping mapping, Providers providers) throws IOException {
+        try (CsvFile csv = table.openCsv()) {
+            columns = ExportColumns.of(csv);
+        }
         require(
                 columns.positionOf("operation_key") == NONE,
                 "this file has the column operation_key, so upload it without saying which column is which");
@@ -70,6 +92,10 @@ final class MappedExport {
                         + " characters");
         keys = new OccasionKeys(occasion);
         provider = text(mapping.provider()).toLowerCase(Locale.ROOT);
+        ProviderGateway gateway = providers.find(provider);
+        canAskProvider = gateway != null && gateway.contract().capabilities().readsPayment();
+        recognized = new RecognizedExport(
+                columns, gateway == null ? exportersFormat(columns, providers) : gateway.exportFormat());
         amount = text(mapping.amount()).toLowerCase(Locale.ROOT);
         currency = text(mapping.currency()).toUpperCase(Locale.ROOT);
         reason = text(mapping.reason());
@@ -81,11 +107,19 @@ final class MappedExport {
         currencyColumn = find(mapping.currencyColumn());
         capturedColumn = find(mapping.capturedColumn());
         itemColumn = find(mapping.itemColumn());
-        statusColumn = find(Objects.requireNonNullElse(mapping.statusColumn(), columns.usualStatusColumn()));
+        statusColumn = find(Objects.requireNonNullElse(mapping.statusColumn(), recognized.statusColumn()));
+        orderNumberColumn =
+                find(Objects.requireNonNullElse(mapping.orderNumberColumn(), recognized.orderNumberColumn()));
+        customerColumn = find(mapping.customerColumn());
+        // An order can have a failed and a successful attempt. The provider's own id tells them apart.
+        shownIdColumn = recognized.isFromProvider() ? find(recognized.providerPaymentIdColumn()) : idColumn();
+        shownStatusColumn = recognized.hasRowPerStep() ? find(recognized.statusColumn()) : statusColumn;
+        shownAmountColumn = capturedColumn == NONE ? find(recognized.shownAmountColumn()) : capturedColumn;
+        shownCurrencyColumn = currencyColumn == NONE ? find(recognized.currencyColumn()) : currencyColumn;
         if (!text(mapping.statuses()).isEmpty()) {
             require(statusColumn != NONE, "say which column has the status (status_column)");
             Stream.of(text(mapping.statuses()).split(","))
-                    .map(ExportColumns::statusWord)
+                    .map(RecognizedExport::statusWord)
                     .forEach(statuses::add);
         }
         requirePayment(providers);
@@ -94,7 +128,16 @@ final class MappedExport {
         require(
                 reason.length() <= RefundRequestValidator.MAX_REASON_LENGTH,
                 "the reason may have " + RefundRequestValidator.MAX_REASON_LENGTH + " characters");
+        paymentRows = new PaymentRows(table, this::refundedPaymentOf, this::stepOf);
         chooseOwnColumns();
+    }
+
+    /** A provider's export can also be read by the ids of registered payments, and the mapping then names no provider. */
+    private static ExportFormat exportersFormat(ExportColumns columns, Providers providers) {
+        List<String> exporters = RecognizedExport.findExporters(columns, providers);
+        return exporters.isEmpty()
+                ? ExportFormat.NONE
+                : providers.get(exporters.getFirst()).exportFormat();
     }
 
     private int find(@Nullable String name) {
@@ -117,17 +160,14 @@ final class MappedExport {
                     "name the provider (provider) and the column with its ids (provider_payment_id_column). For"
                             + " registered payments, name only the column with your own ids (payment_id_column)");
         } else {
-            ProviderGateway gateway = providers.find(provider);
-            require(gateway != null, "the provider must be one of " + new TreeSet<>(providers.names()));
+            require(
+                    providers.find(provider) != null,
+                    "the provider must be one of " + new TreeSet<>(providers.names()));
             require(
                     providerPaymentIdColumn != NONE,
                     "say which column has the provider's id of the payment (provider_payment_id_column)");
             require(
-                    capturedColumn != NONE
-                            || Objects.requireNonNull(gateway)
-                                    .contract()
-                                    .capabilities()
-                                    .readsPayment(),
+                    capturedColumn != NONE || canAskProvider,
                     "say which column has what the customer paid (captured_column), because " + provider
                             + " cannot be asked");
         }
@@ -188,21 +228,34 @@ final class MappedExport {
             cellByOwnColumn.put("seller", row -> sellerColumn == NONE ? seller : row.cell(sellerColumn));
         }
         if (capturedColumn != NONE) {
-            cellByOwnColumn.put("captured", row -> plainAmount(row, capturedColumn));
+            cellByOwnColumn.put("captured", row -> plainAmount(row.cell(capturedColumn), currencyOf(row)));
         }
-        cellByOwnColumn.put("amount", row -> amountColumn == NONE ? amount : plainAmount(row, amountColumn));
+        cellByOwnColumn.put(
+                "amount", row -> amountColumn == NONE ? amount : plainAmount(row.cell(amountColumn), currencyOf(row)));
         cellByOwnColumn.put("currency", this::currencyOf);
         if (!reason.isEmpty()) {
             cellByOwnColumn.put("reason", row -> reason);
+        }
+        if (orderNumberColumn != NONE) {
+            cellByOwnColumn.put(BatchLine.ORDER_NUMBER_COLUMN, row -> row.cell(orderNumberColumn));
+        }
+        if (customerColumn != NONE) {
+            cellByOwnColumn.put(BatchLine.CUSTOMER_COLUMN, row -> row.cell(customerColumn));
         }
         // Not as metadata, which may go to the provider, and must then be spelled alike in each upload.
         cellByOwnColumn.put(COLUMN_PREFIX + "occasion", row -> occasion);
         cellByOwnColumn.put(COLUMN_PREFIX + "line", row -> Long.toString(row.number()));
         if (itemColumn != NONE) {
-            cellByOwnColumn.put(COLUMN_PREFIX + "item", row -> row.cell(itemColumn));
+            cellByOwnColumn.put(ITEM_COLUMN, row -> row.cell(itemColumn));
         }
         if (statusColumn != NONE) {
             cellByOwnColumn.put(COLUMN_PREFIX + "status", row -> row.cell(statusColumn));
+        }
+        if (amount.equals("all") && shownAmountColumn != NONE) {
+            cellByOwnColumn.put(SHOWN_MINOR_COLUMN, row -> Objects.toString(shownMinor(row), ""));
+        }
+        if (paymentRows.hasRefunds()) {
+            cellByOwnColumn.put(REFUNDED_COLUMN, row -> showsRefund(row) ? "yes" : "");
         }
     }
 
@@ -211,7 +264,7 @@ final class MappedExport {
         return provider.isEmpty() ? paymentIdColumn : providerPaymentIdColumn;
     }
 
-    /** Equal for two mappings of one file that give the same refunds, however they spell the occasion and the columns. */
+    /** Equal for two mappings of one file that give the same lines, however they spell the occasion and the columns. */
     String identity() {
         return List.of(
                         keys.prefix(),
@@ -226,10 +279,12 @@ final class MappedExport {
                         itemColumn,
                         statusColumn,
                         statuses,
-                        reason)
-                + (cellByOwnColumn.containsKey("seller")
-                        ? List.of(seller, sellerColumn).toString()
-                        : "");
+                        reason,
+                        seller,
+                        sellerColumn,
+                        orderNumberColumn,
+                        customerColumn)
+                .toString();
     }
 
     List<String> header() {
@@ -249,20 +304,88 @@ final class MappedExport {
         return amountColumn != NONE;
     }
 
+    /** False if the export has a row for each step of a payment, and another row stands for this one's payment. */
+    boolean isLine(CsvRow row) {
+        PaymentRows.Step step = stepOf(row);
+        return step == null || paymentRows.rowOfPayment(step) == row.number();
+    }
+
+    /** Null unless the row is one step of a payment. */
+    private PaymentRows.@Nullable Step stepOf(CsvRow row) {
+        if (!recognized.hasRowPerStep() || shownIdOf(row) == null || recognized.whyNotAPayment(row) != null) {
+            return null;
+        }
+        return new PaymentRows.Step(
+                shownIdOf(row) + "\n" + (itemColumn == NONE ? "" : row.cell(itemColumn)),
+                shownStatusOf(row),
+                hasWantedStatus(row),
+                Objects.requireNonNullElse(shownMinor(row), 0L));
+    }
+
+    /** The payment of which this row shows a refund or a chargeback; null if it shows none. */
+    private @Nullable String refundedPaymentOf(CsvRow row) {
+        String otherPayment = recognized.refundedPaymentId(row);
+        if (otherPayment != null) {
+            return otherPayment;
+        }
+        // If the provider can be asked, the check learns the amount of a partial refund and applies the duplicate rule.
+        Status status = shownStatusOf(row);
+        return status == Status.REFUNDED || (status == Status.PARTLY_REFUNDED && !canAskProvider)
+                ? shownIdOf(row)
+                : null;
+    }
+
+    private boolean showsRefund(CsvRow row) {
+        String payment = shownIdOf(row);
+        // Such a row is paid only if the uploader has asked for its status, so it needs no warning.
+        boolean isChosenAsRefunded = shownStatusColumn == statusColumn && shownStatusOf(row) == Status.REFUNDED;
+        return payment != null && paymentRows.isRefunded(payment) && !isChosenAsRefunded;
+    }
+
+    /** Null if the id is missing or damaged, because rows of different payments would then look alike. */
+    private @Nullable String shownIdOf(CsvRow row) {
+        String id = shownIdColumn == NONE ? "" : row.cell(shownIdColumn);
+        return id.isEmpty() || RoundedIds.isScientific(id) ? null : id;
+    }
+
+    private Status shownStatusOf(CsvRow row) {
+        return shownStatusColumn == NONE
+                ? Status.UNKNOWN
+                : recognized.meaningOf(RecognizedExport.statusWord(row.cell(shownStatusColumn)));
+    }
+
+    /** The amount that the row shows for its payment; null unless it is clearly one amount in the line's currency. */
+    private @Nullable Long shownMinor(CsvRow row) {
+        String shownCurrency = shownCurrencyColumn == NONE
+                ? currency
+                : row.cell(shownCurrencyColumn).toUpperCase(Locale.ROOT);
+        if (shownAmountColumn == NONE || !(currency.isEmpty() || currency.equals(shownCurrency))) {
+            return null;
+        }
+        // If the file names no currency, assume two decimals. A wrong guess can only add or miss a warning.
+        String unit = shownCurrency.isEmpty() ? "EUR" : shownCurrency;
+        Money shown = AmountParser.parse(plainAmount(row.cell(shownAmountColumn), unit), unit);
+        return shown == null ? null : shown.minor();
+    }
+
     /** Null if the row is to be refunded, or to be refused. */
     @Nullable
     String whyLeftOut(CsvRow row) {
+        String whyNotAPayment = recognized.whyNotAPayment(row);
+        if (whyNotAPayment != null) {
+            return whyNotAPayment;
+        }
         return hasWantedStatus(row) || lacksStatus(row)
                 ? null
-                : columns.names().get(statusColumn) + ": " + ExportColumns.statusWord(row.cell(statusColumn));
+                : columns.names().get(statusColumn) + ": " + RecognizedExport.statusWord(row.cell(statusColumn));
     }
 
     private boolean hasWantedStatus(CsvRow row) {
         if (statusColumn == NONE) {
             return true;
         }
-        String status = ExportColumns.statusWord(row.cell(statusColumn));
-        return statuses.isEmpty() ? !ExportColumns.isLeftOutByDefault(status) : statuses.contains(status);
+        String status = RecognizedExport.statusWord(row.cell(statusColumn));
+        return statuses.isEmpty() ? !recognized.isLeftOutByDefault(status) : statuses.contains(status);
     }
 
     /** Shopify fills in the status only in an order's first row. The further rows are tickets, which may be owed. */
@@ -292,6 +415,14 @@ final class MappedExport {
                 return RoundedIds.errorOf(columns.names().get(column));
             }
         }
+        PaymentRows.Step step = stepOf(row);
+        boolean takesAmountFromRow = amountColumn != NONE || (amount.equals("all") && capturedColumn != NONE);
+        if (step != null && takesAmountFromRow && paymentRows.hasSeveralCaptures(step)) {
+            return new InvalidValueException(
+                    LineError.SEVERAL_CAPTURES,
+                    "the file has several captures of this payment; keep one of their rows, put the whole amount in it,"
+                            + " and upload the export again");
+        }
         return currency.isEmpty() || currency.equals(currencyOf(row))
                 ? null
                 : new InvalidValueException(
@@ -309,7 +440,9 @@ final class MappedExport {
                         amountColumn,
                         capturedColumn,
                         itemColumn,
-                        statusColumn)
+                        statusColumn,
+                        shownIdColumn,
+                        shownStatusColumn)
                 .contains(columns.names().size() - 1);
     }
 
@@ -321,15 +454,16 @@ final class MappedExport {
      * Removes what exports add, where that needs no guess: 1,200.00 and 1.200,00 become 1200.00 and 1200,00, and 4500.00 JPY becomes 4500.
      * 1,200 and 1.200 stay as they are, for the parser to refuse.
      */
-    private String plainAmount(CsvRow row, int column) {
-        String cell = row.cell(column);
+    private static String plainAmount(String written, String currency) {
+        String cell = written;
         if (COMMAS_THEN_POINT.matcher(cell).matches()) {
             cell = cell.replace(",", "");
         } else if (POINTS_THEN_COMMA.matcher(cell).matches()) {
             cell = cell.replace(".", "");
         }
-        String code = currencyOf(row);
-        return Money.isCurrency(code) && Money.decimals(code) == 0 ? cell.replaceFirst("^(\\d+)[.,]00$", "$1") : cell;
+        return Money.isCurrency(currency) && Money.decimals(currency) == 0
+                ? cell.replaceFirst("^(\\d+)[.,]00$", "$1")
+                : cell;
     }
 
     private static String text(@Nullable String value) {

@@ -108,6 +108,19 @@ class BatchFileParserTest {
     }
 
     @Test
+    void item_rows_without_an_amount_are_left_out() throws IOException {
+        List<BatchLine> lines = read(utf8(HEADER + "k,p,90,EUR\nk,p,,\nk,,,\nl,q,,\n"));
+
+        assertThat(lines)
+                .hasExactlyElementsOfTypes(
+                        BatchLine.Parsed.class,
+                        BatchLine.LeftOut.class,
+                        BatchLine.LeftOut.class,
+                        BatchLine.Invalid.class);
+        assertThat(((BatchLine.Invalid) lines.getLast()).message()).contains("remove the rows without an amount");
+    }
+
+    @Test
     void damage_refuses_the_file_and_names_the_line() {
         String good = HEADER + "k,p,5,EUR\n\n";
 

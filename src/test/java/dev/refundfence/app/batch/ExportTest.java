@@ -13,6 +13,7 @@ import dev.refundfence.core.Caller;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.TextFiles;
 import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.BatchLine.ExportFacts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
@@ -184,7 +185,7 @@ class ExportTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             id,Amount          | &occasion=--                     | name the occasion
-            id,Amount          | &provider=nobody                 | must be one of [adyen, stripe]
+            id,Amount          | &provider=nobody                 | must be one of [adyen, mollie,
             id,Amount          | &provider=adyen                  | (captured_column)
             id,Amount          | &provider=                       | name the provider
             id,Amount          | &amount=                         | either one amount
@@ -205,25 +206,79 @@ class ExportTest {
 
     @Test
     void the_summary_recognises_the_usual_exports() throws IOException {
-        assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR"));
+        assertThat(summary(ATTEMPTS).guess()).isEqualTo(new Guess("stripe", "id", "Amount", "Currency", "EUR", ""));
         assertThat(summary(ATTEMPTS).statuses())
                 .extracting(Status::asWritten, Status::isLeftOutByDefault)
                 .startsWith(tuple("Failed", true), tuple("Paid", false));
         assertThat(summary("Psp Reference,Main Amount,Main Currency\nQFQTPCQ8HXSKGK82,5,EUR\nX,5,GBP\n")
                         .guess())
-                .isEqualTo(new Guess("adyen", "Psp Reference", "Main Amount", "Main Currency", ""));
+                .isEqualTo(new Guess("adyen", "Psp Reference", "Main Amount", "Main Currency", "", ""));
         assertThat(summary("Currency,Gross,Transaction ID\nUSD,5.00,2GG279541U471931P\n")
                         .guess())
-                .isEqualTo(new Guess("paypal", "Transaction ID", "Gross", "Currency", "USD"));
-        assertThat(summary("Order,Total,Payment Reference\n1001,5.00,tr_WDqYK6\n")
+                .isEqualTo(new Guess("paypal", "Transaction ID", "Gross", "Currency", "USD", ""));
+        assertThat(summary("Order Number,Total,Payment Reference\n1001,5.00,tr_WDqYK6\n")
                         .guess())
-                .isEqualTo(new Guess("mollie", "Payment Reference", "Total", "", ""));
+                .isEqualTo(new Guess("mollie", "Payment Reference", "Total", "", "", "Order Number"));
+    }
+
+    @Test
+    void order_number_is_kept_by_default() throws IOException {
+        byte[] file = "id,Order Number,Invoice\nch_1,A-7,R-9\n".getBytes(UTF_8);
+
+        assertThat(Exports.firstLine(file, ALL)).containsEntry("order_number", "A-7");
+        assertThat(Exports.firstLine(file, ALL + "&order_number_column=invoice"))
+                .containsEntry("order_number", "R-9");
+        assertThat(Exports.firstLine(file, ALL + "&order_number_column=")).doesNotContainValue("A-7");
+    }
+
+    @Test
+    void name_is_an_order_number_only_at_shopify() throws IOException {
+        byte[] shopify = "id,Name,Financial Status,Lineitem name\nch_1,#1001,paid,Mug\n".getBytes(UTF_8);
+
+        assertThat(Exports.firstLine(shopify, ALL)).containsEntry("order_number", "#1001");
+        assertThat(Exports.firstLine("id,Name\nch_1,Ann\n".getBytes(UTF_8), ALL))
+                .doesNotContainValue("Ann");
+    }
+
+    @Test
+    void customer_is_kept_only_if_chosen() throws IOException {
+        byte[] file = "id,Customer\nch_1,ann@example.com\n".getBytes(UTF_8);
+
+        assertThat(Exports.firstLine(file, ALL)).doesNotContainValue("ann@example.com");
+        assertThat(Exports.firstLine(file, ALL + "&customer_column=Customer"))
+                .containsEntry("customer", "ann@example.com");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            id;Amount;Currency | ch_1;1,200.00;usd | 120000
+            id;Amount;Currency | ch_1;4500.00;jpy  | 4500
+            id;Price           | ch_1;45,00        | 4500
+            id;Amount;Currency | ch_1;n/a;eur      |
+            id;Seats           | ch_1;2            |
+            """)
+    void all_is_compared_with_the_shown_amount(String header, String row, Long shownMinor) throws IOException {
+        assertThat(Exports.parse((header + "\n" + row + "\n").getBytes(UTF_8), ALL))
+                .extracting("request.export")
+                .containsExactly(new ExportFacts(false, shownMinor, false));
+    }
+
+    @Test
+    void result_file_keeps_the_facts_for_warnings() throws IOException {
+        byte[] file =
+                "id,Ticket,Amount,Currency,Status\nch_1,1,45.00,eur,Paid\nch_1,2,45.00,eur,Refunded\n".getBytes(UTF_8);
+        String tickets = STRIPE + "&amount=20&currency=EUR&item_column=Ticket&customer_column=Ticket";
+
+        assertThat(Exports.parseResultFile(file, ALL).getFirst())
+                .extracting("request.export")
+                .isEqualTo(new ExportFacts(false, 4_500L, true));
+        assertThat(Exports.parseResultFile(file, tickets).getFirst())
+                .extracting("request.export")
+                .isEqualTo(new ExportFacts(true, null, true));
     }
 
     private static ExportSummary summary(String text) throws IOException {
-        try (var csv = new CsvFile(TextFiles.open(new ByteArrayInputStream(text.getBytes(UTF_8))))) {
-            return ExportSummary.read("export.csv", csv, null);
-        }
+        return Exports.summarize(text.getBytes(UTF_8));
     }
 
     private static List<String> keys(byte[] file, String query) throws IOException {

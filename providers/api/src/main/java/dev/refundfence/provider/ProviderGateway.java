@@ -28,6 +28,11 @@ public interface ProviderGateway {
      */
     default void requirePaymentId(String providerPaymentId) {}
 
+    /** Describes the files that the provider's dashboard exports, which a merchant may upload as a batch. */
+    default ExportFormat exportFormat() {
+        return ExportFormat.NONE;
+    }
+
     /**
      * Whether a payment can be on a seller's account, for which the merchant acts with its own credentials, as with Stripe Connect. If so,
      * every call must act for the seller that its arguments name. If not, a payment with a seller is refused.

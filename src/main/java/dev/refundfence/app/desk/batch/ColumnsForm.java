@@ -30,7 +30,9 @@ record ColumnsForm(
         @Nullable List<String> statuses,
         @Nullable String reason,
         @Nullable String seller,
-        @Nullable String sellerColumn) {
+        @Nullable String sellerColumn,
+        @Nullable String orderNumberColumn,
+        @Nullable String customerColumn) {
 
     /** In place of a provider, whose name never has an underscore: the ids are the caller's own. */
     static final String REGISTERED = "_registered";
@@ -54,6 +56,8 @@ record ColumnsForm(
                 null,
                 null,
                 null,
+                null,
+                guess.orderNumberColumn(),
                 null);
     }
 
@@ -92,6 +96,8 @@ record ColumnsForm(
                 hasStatusColumn() && statuses != null ? String.join(",", statuses) : null,
                 reason,
                 isRegistered ? null : seller,
-                isRegistered ? null : sellerColumn);
+                isRegistered ? null : sellerColumn,
+                orderNumberColumn,
+                customerColumn);
     }
 }

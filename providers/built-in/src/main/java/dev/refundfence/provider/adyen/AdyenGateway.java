@@ -2,6 +2,7 @@ package dev.refundfence.provider.adyen;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
+import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.ParsedRefund;
@@ -58,6 +59,11 @@ final class AdyenGateway extends HttpGateway {
             throw new IllegalArgumentException(
                     "must be the pspReference of the payment's authorisation: 16 capital letters and digits");
         }
+    }
+
+    @Override
+    public ExportFormat exportFormat() {
+        return new AdyenExports();
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that Adyen cannot express. */

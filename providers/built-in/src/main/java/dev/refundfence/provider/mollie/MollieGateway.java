@@ -7,6 +7,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.Truncate;
 import dev.refundfence.provider.Capture;
 import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.Json;
 import dev.refundfence.provider.PaymentHint;
@@ -53,6 +54,11 @@ final class MollieGateway extends HttpGateway {
         if (!MollieRefund.PAYMENT_ID.matcher(providerPaymentId).matches()) {
             throw new IllegalArgumentException("must be the id of a Mollie payment, tr_…, and not that of an order");
         }
+    }
+
+    @Override
+    public ExportFormat exportFormat() {
+        return new MollieExports();
     }
 
     @Override

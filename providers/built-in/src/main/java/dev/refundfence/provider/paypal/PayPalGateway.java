@@ -1,6 +1,7 @@
 package dev.refundfence.provider.paypal;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.HttpResult.Replied;
 import dev.refundfence.provider.Json;
@@ -52,6 +53,11 @@ final class PayPalGateway extends HttpGateway {
             throw new IllegalArgumentException(
                     "must be the id of a PayPal capture, such as 2GG279541U471931P, and not that of its order");
         }
+    }
+
+    @Override
+    public ExportFormat exportFormat() {
+        return new PayPalExports();
     }
 
     /** Throws {@link IllegalArgumentException} for a malformed payment id, or an amount that PayPal cannot express. */

@@ -1,6 +1,7 @@
 package dev.refundfence.provider.stripe;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.provider.ExportFormat;
 import dev.refundfence.provider.HttpResult;
 import dev.refundfence.provider.PaymentQuery;
 import dev.refundfence.provider.PaymentRead;
@@ -37,6 +38,11 @@ final class StripeGateway extends HttpGateway {
     @Override
     public void requirePaymentId(String providerPaymentId) {
         StripeRequest.requirePaymentId(providerPaymentId);
+    }
+
+    @Override
+    public ExportFormat exportFormat() {
+        return new StripeExports();
     }
 
     @Override

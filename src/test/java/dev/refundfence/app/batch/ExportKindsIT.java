@@ -1,0 +1,236 @@
+package dev.refundfence.app.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Stack;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Exports of shops and providers are uploaded as they are. What was paid is read at the provider. */
+@EndToEndTest
+@Tag("slow")
+class ExportKindsIT {
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String CALLER = STACK.caller().caller();
+    private static final IntakeClient API =
+            new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+    private static final FakeStripe STRIPE = SharedStack.STRIPE;
+
+    @AutoClose
+    private final Shop shop = Shop.at(STACK, CALLER);
+
+    @Test
+    void second_tickets_are_paid_and_a_refunded_customer_is_not() {
+        var file = new StringBuilder("Payment,Ticket\n");
+        List<String> orders =
+                IntStream.range(0, 5).mapToObj(i -> "pi_two_tickets_" + i).toList();
+        for (String order : orders) {
+            STRIPE.capture(order, 9_000, "eur");
+            file.append(order + "," + order + "-a\n" + order + "," + order + "-b\n");
+        }
+        STRIPE.capture("pi_has_twenty", 4_500, "eur");
+        STRIPE.refundByOtherSystem("pi_has_twenty", 2_000, Instant.now().minusSeconds(3_600), false);
+        file.append("pi_has_twenty,77\n");
+
+        String batch = check(
+                "occasion=two-tickets&provider=stripe&provider_payment_id_column=Payment&item_column=Ticket&amount=20.00&currency=EUR",
+                file.toString());
+        assertThat(verdicts(batch))
+                .filteredOn(verdict -> !verdict.equals("ready"))
+                .containsExactly("may_be_paid");
+        start(batch, "repeats_line");
+        awaitEnd(batch);
+
+        assertThat(orders)
+                .allSatisfy(
+                        order -> assertThat(STRIPE.paidOrPendingAmounts(order)).containsExactly(2_000L, 2_000L));
+        assertThat(STRIPE.paidOrPendingAmounts("pi_has_twenty")).containsExactly(2_000L);
+    }
+
+    @Test
+    void shopify_orders_are_refunded_once() {
+        Map.of("45001", 9_000L, "45002", 4_500L, "45003", 4_500L).forEach((order, minor) -> {
+            STRIPE.capture("pi_order_" + order, minor, "eur");
+            shop.register(
+                    order,
+                    new Payment.ProviderRef("stripe", STRIPE.settings().get("account"), "pi_order_" + order),
+                    new Money(minor, "EUR"));
+        });
+
+        String batch = check("occasion=recall&payment_id_column=Name&amount=all&customer_column=Email", """
+                Name,Email,Financial Status,Currency,Total,Lineitem name,Billing Name
+                #45001,ann@example.com,paid,EUR,90.00,Mug,Ann Lee
+                #45001,ann@example.com,,,,Plate,
+                #45002,bob@example.com,paid,EUR,45.00,Mug,Bob Wu
+                #45003,eve@example.com,refunded,EUR,45.00,Mug,Eve Ng
+                """);
+        assertThat(verdicts(batch)).containsExactly("ready", "left_out", "ready", "left_out");
+        start(batch);
+        awaitEnd(batch);
+
+        assertThat(STRIPE.paidOrPendingAmounts("pi_order_45001")).containsExactly(9_000L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_order_45002")).containsExactly(4_500L);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_order_45003")).isEmpty();
+        assertThat(shop.updates
+                        .sql("SELECT order_number FROM batch_lines WHERE batch_id = ? AND customer = 'bob@example.com'")
+                        .param(batch)
+                        .query(String.class)
+                        .list())
+                .containsExactly("#45002");
+    }
+
+    @Test
+    void adyen_report_refunds_only_what_is_owed() throws InterruptedException {
+        FakeProvider adyen = SharedStack.OTHERS.get("adyen");
+        List<String> ids = IntStream.range(0, 4)
+                .mapToObj(i -> adyen.paymentId(4_900_001 + i))
+                .toList();
+        ids.forEach(id -> adyen.capture(id, 4_500, "EUR"));
+        adyen.refundByOtherSystem(ids.get(1), 2_000, Instant.now().minusSeconds(3_600), false);
+
+        String batch = check(
+                "occasion=late-start&provider=adyen&provider_payment_id_column=Psp+Reference&amount=20.00&currency=EUR"
+                        + "&captured_column=Main+Amount",
+                """
+                Psp Reference,Record Type,Main Currency,Main Amount
+                %2$s,Refunded,EUR,20.00
+                %3$s,Received,EUR,45.00
+                %1$s,Authorised,EUR,45.00
+                %1$s,Settled,EUR,45.00
+                %2$s,Settled,EUR,45.00
+                %3$s,Refused,EUR,45.00
+                %4$s,Cancelled,EUR,45.00
+                %4$s,Authorised,EUR,45.00
+                """.formatted(ids.toArray()));
+        assertThat(verdicts(batch)).containsExactly("ready", "refunded_in_file", "left_out", "left_out");
+        start(batch);
+        shop.awaitZero(
+                "unsent refunds",
+                () -> 1 - adyen.paidOrPendingAmounts(ids.getFirst()).size());
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            adyen.signedWebhook(adyen.events().getLast())
+                    .postTo(http, URI.create(STACK.applicationUrl() + "/webhooks/adyen"));
+        }
+        awaitEnd(batch);
+
+        assertThat(ids.stream().map(adyen::paidOrPendingAmounts))
+                .containsExactly(List.of(2_000L), List.of(2_000L), List.of(), List.of());
+    }
+
+    @Test
+    void paypal_download_refunds_only_sales() {
+        FakeProvider paypal = SharedStack.OTHERS.get("paypal");
+        List<String> ids = IntStream.range(0, 4)
+                .mapToObj(i -> paypal.paymentId(5_500_001 + i))
+                .toList();
+        paypal.capture(ids.getFirst(), 6_000, "USD");
+
+        String batch = check(
+                "occasion=closing&provider=paypal&provider_payment_id_column=Transaction+ID&amount=all",
+                """
+                Type,Status,Currency,Gross,Transaction ID,Balance Impact
+                Invoice Sent,Paid,USD,60.00,INV2-AAAA-BBBB-CCCC-DDDD,Memo
+                Express Checkout Payment,Completed,USD,60.00,%s,Credit
+                Payment Hold,Completed,USD,-60.00,%s,Debit
+                Payment Release,Completed,USD,60.00,%s,Credit
+                General Withdrawal,Completed,USD,-25.00,%s,Debit
+                """.formatted(ids.toArray()));
+        assertThat(verdicts(batch)).containsExactly("left_out", "ready", "left_out", "left_out", "left_out");
+        start(batch);
+        awaitEnd(batch);
+
+        assertThat(paypal.paidOrPendingAmounts(ids.getFirst())).containsExactly(6_000L);
+    }
+
+    @Test
+    void more_than_shown_needs_confirmation_in_the_result_file_too() throws IOException, InterruptedException {
+        STRIPE.capture("pi_with_hotel", 24_500, "eur");
+        String export = check(
+                "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",
+                "Payment,Amount,Currency\npi_with_hotel,45.00,EUR\n");
+        start(export);
+        awaitEnd(export);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_with_hotel")).isEmpty();
+
+        String again = check("name=result.csv", downloadResult(export));
+        assertThat(verdicts(again)).containsExactly("more_than_shown");
+        start(again, "more_than_shown");
+        awaitEnd(again);
+
+        assertThat(STRIPE.paidOrPendingAmounts("pi_with_hotel")).containsExactly(24_500L);
+    }
+
+    /** Uploads the file, and returns its batch's id once it is checked. */
+    private String check(String query, String file) {
+        IntakeClient.Response uploaded = IntakeClient.send(
+                API.signed("POST", "/v1/batches?" + query, null, file).setHeader("Content-Type", "text/csv"));
+        assertThat(uploaded.status()).as("%s", uploaded.body()).isEqualTo(201);
+        String batch = uploaded.text("id");
+        shop.awaitZero("unchecked batches", () -> show(batch).hasNonNull("digest") ? 0 : 1);
+        return batch;
+    }
+
+    /** For each line its warnings, or else its verdict and code. */
+    private static List<String> verdicts(String batch) {
+        return API.get("/v1/batches/" + batch + "/lines")
+                .body()
+                .path("items")
+                .valueStream()
+                .map(line -> line.path("warnings").isEmpty()
+                        ? (line.path("verdict").asString() + " "
+                                        + line.path("code").asString(""))
+                                .strip()
+                        : String.join(
+                                " ",
+                                line.path("warnings")
+                                        .valueStream()
+                                        .map(JsonNode::asString)
+                                        .toList()))
+                .toList();
+    }
+
+    private static void start(String batch, String... confirmed) {
+        String body = JsonMapper.shared()
+                .writeValueAsString(Map.of("digest", show(batch).path("digest"), "confirm", confirmed));
+        IntakeClient.Response started = API.post("/v1/batches/" + batch + "/start", null, body);
+        assertThat(started.status()).as("%s", started.body()).isEqualTo(200);
+    }
+
+    private void awaitEnd(String batch) {
+        shop.awaitZero("open batches", () -> show(batch).hasNonNull("ended_at") ? 0 : 1);
+    }
+
+    private static String downloadResult(String batch) throws IOException, InterruptedException {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            return http.send(
+                            API.signed("GET", "/v1/batches/" + batch + "/result", null, "")
+                                    .build(),
+                            BodyHandlers.ofString())
+                    .body();
+        }
+    }
+
+    private static JsonNode show(String batch) {
+        return API.get("/v1/batches/" + batch).body();
+    }
+}

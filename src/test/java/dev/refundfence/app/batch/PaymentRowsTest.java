@@ -1,0 +1,169 @@
+package dev.refundfence.app.batch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A payment is judged by all of its rows, in any order. */
+class PaymentRowsTest {
+    private static final String ADYEN_HEADER = "Psp Reference,Record Type,Main Currency,Main Amount\n";
+    private static final String ADYEN = "occasion=x&provider=adyen&provider_payment_id_column=Psp Reference"
+            + "&captured_column=Main Amount&currency=EUR";
+    private static final String PAYPAL_HEADER =
+            "Type,Status,Currency,Gross,Transaction ID,Reference Txn ID,Balance Impact\n";
+    private static final String PAYPAL =
+            "occasion=x&provider=paypal&provider_payment_id_column=Transaction ID&amount=all";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Received Authorised SentForSettle Settled | P1 20.00 EUR
+            Received Authorised                       | P1 20.00 EUR
+            Authorised SentForSettle Cancelled        | P1 20.00 EUR
+            Received Refused                          | Record Type: refused
+            Received Authorised Cancelled             | Record Type: cancelled
+            Authorised Expired                        | Record Type: expired
+            Refunded                                  | Record Type: refunded
+            Fee                                       | Record Type: fee
+            Settled SentForRefund                     | P1 20.00 EUR, refunded in file
+            Received Settled Refunded                 | P1 20.00 EUR, refunded in file
+            Settled Chargeback ChargebackReversed     | P1 20.00 EUR, refunded in file
+            """)
+    void adyen_steps_become_one_line(String steps, String line) throws IOException {
+        List<String> rows = List.of(steps.split(" ")).stream()
+                .map(step -> "P1," + step + ",EUR,45.00\n")
+                .toList();
+
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly(line);
+        assertThat(read(ADYEN_HEADER, rows.reversed(), ADYEN + "&amount=20")).containsExactly(line);
+    }
+
+    @Test
+    void amount_comes_from_the_capture() throws IOException {
+        List<String> rows =
+                List.of("P1,Authorised,EUR,60.00\n", "P1,SentForSettle,EUR,45.00\n", "P1,Settled,EUR,44.10\n");
+
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount_column=Main Amount"))
+                .containsExactly("P1 45.00 EUR");
+    }
+
+    @Test
+    void several_captures_give_no_amount() throws IOException {
+        List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
+
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=all")).containsExactly("several_captures");
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("P1 20.00 EUR");
+    }
+
+    @Test
+    void refund_warns_without_a_status_column() throws IOException {
+        assertThat(read(ADYEN_HEADER, List.of("P1,Refunded,EUR,45.00\n"), ADYEN + "&amount=20&status_column="))
+                .containsExactly("P1 20.00 EUR, refunded in file");
+    }
+
+    @Test
+    void damaged_ids_are_not_merged() throws IOException {
+        List<String> rows = List.of("8.51546E+15,Settled,EUR,45.00\n", "8.51546E+15,Settled,EUR,45.00\n");
+
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20")).containsExactly("id_damaged", "id_damaged");
+    }
+
+    @Test
+    void damaged_step_rejects_the_file() {
+        List<String> rows = List.of("P1,Settled,EUR,45.00\n", "P1,Refun");
+
+        assertThatThrownBy(() -> read(ADYEN_HEADER, rows, ADYEN + "&amount=20"))
+                .isInstanceOf(RefusedFileException.class)
+                .hasMessageStartingWith("line 3:");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Express Checkout Payment,Completed,USD,60.00,T1,,Credit   | T1 all
+            A type that is new,Completed,USD,60.00,T1,,Credit         | T1 all
+            Website Payment,Pending,USD,60.00,T1,,Memo                | T1 all
+            Website Payment,Denied,USD,60.00,T1,,Memo                 | Status: denied
+            General Payment,Completed,USD,-9.00,T1,,Debit             | Gross: negative
+            Invoice Sent,Paid,USD,60.00,INV2-1,,Memo                  | Type: Invoice Sent
+            Payment Release,Completed,USD,60.00,T1,T0,Credit          | Type: Payment Release
+            General Currency Conversion,Completed,USD,5.00,T1,,Credit | Type: General Currency Conversion
+            Bank Deposit to PP Account,Completed,USD,5.00,T1,,Credit  | Type: Bank Deposit
+            """)
+    void paypal_refunds_only_sales(String row, String line) throws IOException {
+        assertThat(read(PAYPAL_HEADER, List.of(row + "\n"), PAYPAL))
+                .singleElement()
+                .asString()
+                .startsWith(line);
+    }
+
+    @Test
+    void paypal_refund_marks_its_sale() throws IOException {
+        List<String> rows = List.of(
+                "Payment Refund,Completed,USD,-20.00,R1,T1,Debit\n",
+                "Website Payment,Completed,USD,60.00,T1,,Credit\n",
+                "Payment Hold,Completed,USD,-60.00,H1,T2,Debit\n",
+                "Website Payment,Completed,USD,60.00,T2,,Credit\n");
+
+        assertThat(read(PAYPAL_HEADER, rows, PAYPAL))
+                .filteredOn(line -> !line.startsWith("Type:"))
+                .containsExactly("T1 all, refunded in file", "T2 all");
+    }
+
+    @Test
+    void mollie_refund_marks_its_payment() throws IOException {
+        List<String> rows = List.of("tr_1,45.00,paid,Ann,45.00\n", "tr_1,-20.00,paid,Ann,-20.00\n");
+
+        assertThat(read(
+                        "ID,Amount,Status,Consumer name,Settlement amount\n",
+                        rows,
+                        "occasion=x&provider=mollie&provider_payment_id_column=ID&amount=all"))
+                .containsExactly("tr_1 all, refunded in file", "Amount: negative, so this is not a received payment");
+    }
+
+    @Test
+    void unrecognized_export_is_judged_by_common_statuses() throws IOException {
+        List<String> rows = List.of("pi_1,Refunded\n", "pi_2,Failed\n", "pi_1,Paid\n", "pi_2,Paid\n");
+
+        assertThat(read("id,Status\n", rows, "occasion=x&provider=stripe&provider_payment_id_column=id&amount=all"))
+                .containsExactly("Status: refunded", "Status: failed", "pi_1 all, refunded in file", "pi_2 all");
+    }
+
+    @Test
+    @Tag("slow")
+    void large_shuffled_report() throws IOException {
+        List<String> rows = new ArrayList<>();
+        List<String> expected = new ArrayList<>();
+        for (int i = 0; i < 100_000; i++) {
+            String id = String.format(Locale.ROOT, "P%015d", i);
+            rows.add(id + ",Received,EUR,45.00\n");
+            rows.add(id + (i % 10 == 0 ? ",Refused" : ",Settled") + ",EUR,45.00\n");
+            if (i % 10 == 1) {
+                rows.add(id + ",Refunded,EUR,20.00\n");
+            }
+            expected.add(
+                    i % 10 == 0
+                            ? "Record Type: refused"
+                            : id + " 20.00 EUR" + (i % 10 == 1 ? ", refunded in file" : ""));
+        }
+        Collections.shuffle(rows, new Random(1));
+
+        assertThat(read(ADYEN_HEADER, rows, ADYEN + "&amount=20").stream()
+                        .sorted()
+                        .toList())
+                .isEqualTo(expected.stream().sorted().toList());
+    }
+
+    private static List<String> read(String header, List<String> rows, String query) throws IOException {
+        return Exports.describe((header + String.join("", rows)).getBytes(UTF_8), query);
+    }
+}
