@@ -151,7 +151,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
 
     /** Locks the line's payment, and compares its registration with what the check saw. False if the line's key is taken. */
     private boolean isPaymentCorrected(DSLContext sql, CheckedLine line) {
-
         LockedPayment payment = lockPayment(sql, line);
         BatchVerdictsRecord checked = line.checked();
         return payment != null
@@ -198,7 +197,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * that money's place in the amount. The line has then seen nothing. The payment must be locked.
      */
     private long confirmedMinor(DSLContext sql, BatchVerdictsRecord checked) {
-
         long shownMinor = Objects.requireNonNullElse(checked.getSeenMinor(), 0L);
         return shownMinor > 0 && hasMoneyComeBackSinceUpload(sql, checked.getPaymentId()) ? 0 : shownMinor;
     }

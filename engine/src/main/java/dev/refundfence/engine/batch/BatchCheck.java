@@ -456,7 +456,6 @@ final class BatchCheck {
 
     private void checkNewRefund(
             BatchLine.Request line, ValidRefundRequest request, ProjectedPayment payment, BatchVerdictsRecord verdict) {
-
         if (payment.books != null
                 && OccasionKeys.isRefundedUnderOtherKey(request.key().operationKey(), payment.books)) {
             CheckedLine.markRefused(

@@ -110,7 +110,6 @@ public record BatchUploads(Transactions transactions) {
 
             if (isEmptyPreview) {
                 BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, "its file was uploaded again");
-
             } else {
                 row.setSha256(null);
                 row.update();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param customer likewise the customer's name or email address. Personal data, so keep it out of logs and URLs
  * @param amount the amount to refund, also for a line that asks for all that is left; null if that is unknown
  * @param code for a refused line a {@link RefusalCode}'s word, the code of its {@link BatchLine.Invalid}, or a constant of this
- *     class;  otherwise its refund's failure code or review reason; null if there is none
+ *     class; otherwise its refund's failure code or review reason; null if there is none
  * @param message for a refused line the field and the fix, in English; otherwise an explanation or null
  * @param state the state of the refund that has the line's key; null for a refused line, and while there is no such refund
  */

@@ -152,7 +152,6 @@ public final class Withdrawals {
 
     /** Only for previews and progress. The key's tombstone is what keeps the lines from being paid. */
     private void markWaitingLines(RefundKey key) {
-
         for (BatchVerdictsRecord line : transactions.read(sql -> findLinesPaidUnder(sql, key))) {
             transactions.write(sql -> markWithdrawn(sql, line));
         }

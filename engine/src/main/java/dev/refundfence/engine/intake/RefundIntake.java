@@ -427,7 +427,6 @@ public final class RefundIntake {
 
     /** Works out the amount of a request for all that is left. A refused one gets the seen or the captured amount, for its record. */
     private static Sized resolveAll(LockedPayment payment, ValidRefundRequest request) {
-
         PaymentsRecord row = payment.row();
         long captured = row.getCapturedMinor();
         if (request.hasSeenOtherBalanceThan(StoredPayment.of(row).refundableMinor())) {
@@ -452,7 +451,6 @@ public final class RefundIntake {
      */
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest asked, Requester requester) {
-
         if (payment == null) {
             return refuseWithoutStoring(sql, asked, RequestValidation.unknownPayment(asked));
         }
@@ -478,7 +476,6 @@ public final class RefundIntake {
     }
 
     private @Nullable Refused findRefusalThatLeavesKeyFree(LockedPayment payment, Sized sized) {
-
         PaymentsRecord row = payment.row();
         Refused invalid = RequestValidation.firstError(sized.request(), row, contracts.apply(row.getProvider()));
         RefusalCode refusal = sized.refusal();
@@ -517,7 +514,6 @@ public final class RefundIntake {
 
     private static TransactionResult<AcceptAnswer> storeRefusal(
             LockedPayment payment, RefundJobsRecord row, Requester requester, RefusalCode refusal, boolean isForAll) {
-
         if (requester instanceof Requester.Operator(String name)) {
             audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "refused: " + refusal.word());
         }
@@ -531,7 +527,6 @@ public final class RefundIntake {
 
     /** The external money that a single request has seen: all of it if it knows the balance, and else the shop's declared history. */
     private static long seenMinor(LockedPayment payment, ValidRefundRequest request, Requester requester) {
-
         if (requester instanceof Requester.Shop && payment.canLoadRefundsAsSum()) {
             return 0;
         }
@@ -553,7 +548,6 @@ public final class RefundIntake {
             ValidRefundRequest request,
             Requester requester,
             boolean isAlreadySent) {
-
         if (row.getAmountMinor() > StoredPayment.of(payment.row()).refundableMinor()) {
             payment.markForRecount();
         }
@@ -602,7 +596,6 @@ public final class RefundIntake {
     /** Also counts an operator's request against the limits for acting alone, and writes it to the audit log. */
     private Approval decideApproval(
             LockedPayment payment, RefundJobsRecord row, ValidRefundRequest request, Requester requester) {
-
         if (requester instanceof Requester.Operator(String name)) {
             boolean isAlone = knowsOtherMoney(request, payment)
                     && aloneLimits.tryToCount(payment, row.getOperationKey(), row.getAmountMinor());
@@ -674,7 +667,6 @@ public final class RefundIntake {
     }
 
     private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
-
         // Beside another open refund it queues, because only the dispatcher limits how many of one payment are in
         // progress.
         if (admissions == null || payment.getReservedMinor() > 0) {
@@ -689,7 +681,6 @@ public final class RefundIntake {
     }
 
     private RefundJobsRecord newRow(ValidRefundRequest request, LockedPayment payment, Requester requester) {
-
         ProviderContract contract =
                 Objects.requireNonNull(contracts.apply(payment.row().getProvider()));
         RefundJobsRecord row = newRow(request, payment, contract);

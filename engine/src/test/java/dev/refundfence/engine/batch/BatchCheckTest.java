@@ -14,6 +14,7 @@ import static dev.refundfence.engine.batch.LineResult.Outcome.NEEDS_PERSON;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
+import static dev.refundfence.engine.batch.LineWarning.MAY_BE_PAID;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -97,7 +98,7 @@ class BatchCheckTest {
                         line("differs", refunded, 200L)));
 
         assertThat(shop.lines(id))
-                .extracting(LineResult::verdict, LineResult::code)
+                .extracting(LineResult::verdict, BatchFixture::codeOrWarnings)
                 .containsExactly(
                         tuple(LineVerdict.READY, null),
                         tuple(LineVerdict.READY, null),
@@ -124,7 +125,7 @@ class BatchCheckTest {
         long id = shop.checked(ANN, lines);
 
         assertThat(shop.reports.lines(id, null, 500, 3))
-                .extracting(LineResult::amount, LineResult::code)
+                .extracting(LineResult::amount, BatchFixture::codeOrWarnings)
                 .containsExactly(
                         tuple(new Money(8_500, "EUR"), null),
                         tuple(null, "payment_conflict"),
@@ -213,14 +214,16 @@ class BatchCheckTest {
     }
 
     @Test
-    void a_second_file_for_the_same_orders_does_not_set_the_running_one_aside() {
+    void two_batches_pay_different_amounts_of_one_payment() {
         long tickets = shop.approved(tickets(1));
-
-        long parking = shop.checked(ANN, List.of(carrying("parking", "order-1", "debit-1", 500L)));
+        long hotel = shop.checked(ANN, List.of(carrying("hotel", "order-1", "debit-1", 8_000L)));
         shop.runAndSend();
 
-        assertThat(shop.lines(parking)).extracting(LineResult::code).containsExactly("balance_undecided");
+        shop.start(hotel, BOB);
+        shop.runAndSend();
+
         assertThat(shop.outcomes(tickets)).containsOnly(entry(PAID, 1));
+        assertThat(shop.outcomes(hotel)).containsOnly(entry(PAID, 1));
     }
 
     @Test
@@ -240,7 +243,7 @@ class BatchCheckTest {
         String payment = shop.store.payment();
         long confirmed = shop.store.accepted(payment);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        assertThat(shop.lines(id)).extracting(LineResult::warnings).containsExactly(Set.of(MAY_BE_PAID));
         shop.store.cancels.cancel(shop.store.rows.key(confirmed));
         refundInDashboard("debit-" + payment, 1_500);
 
@@ -256,7 +259,7 @@ class BatchCheckTest {
         String payment = shop.store.payment();
         String confirmed = Reports.dashboardRefund(shop.store, payment, 1_500);
         long id = shop.checked(CALLER, List.of(line("a", payment, 1_500L)));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        assertThat(shop.lines(id)).extracting(LineResult::warnings).containsExactly(Set.of(MAY_BE_PAID));
         Reports.prove(
                 shop.store,
                 new ReportedRefund(
@@ -281,7 +284,7 @@ class BatchCheckTest {
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();
-        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("repeat_unconfirmed");
+        assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("not_confirmed");
     }
 
     @Test
@@ -347,25 +350,6 @@ class BatchCheckTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(((Batches.Answer.Refused) answer).reason().word()).isEqualTo("author_removed");
-    }
-
-    @Test
-    void a_line_looks_repeated_while_another_batch_is_about_to_pay_it_under_another_key() {
-        shop.batches.cancel(shop.checked(CALLER, List.of(carrying("a", "order-3", "debit-3", 1_500L))), ANN, null);
-        shop.checked(CALLER, tickets(2));
-
-        long second = shop.checked(
-                CALLER,
-                List.of(
-                        carrying("new-1", "order-1", "debit-1", 1_500L),
-                        carrying("k-2", "order-2", "debit-2", 1_500L),
-                        carrying("new-3", "order-3", "debit-3", 1_500L),
-                        carrying("new-4", "order-1", "debit-1", 500L)));
-
-        assertThat(shop.lines(second))
-                .extracting(LineResult::verdict)
-                .containsExactly(
-                        LineVerdict.NEEDS_CONFIRMATION, LineVerdict.READY, LineVerdict.READY, LineVerdict.READY);
     }
 
     @Test
@@ -443,13 +427,12 @@ class BatchCheckTest {
     }
 
     @Test
-    void all_is_refused_while_a_cancelled_batch_still_reserves_a_part() {
+    void all_is_refused_while_another_batch_reserves_a_part() {
         long wrong = shop.approved(List.of(carrying("wrong", "order-1", "debit-1", 450L)));
         shop.runWithoutSends();
-        shop.batches.cancel(wrong, ANN, "4.50 instead of 45.00");
 
         long early = shop.checked(ANN, List.of(line("early", "order-1", null)));
-        shop.runWithoutSends();
+        shop.batches.cancel(wrong, ANN, "4.50 instead of 45.00");
         long later = shop.checked(ANN, List.of(line("later", "order-1", null)));
 
         assertThat(shop.lines(early)).extracting(LineResult::code).containsExactly("balance_undecided");
@@ -466,18 +449,38 @@ class BatchCheckTest {
         }
     }
 
-    @Test
-    void two_exports_that_were_checked_side_by_side_pay_once() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void two_batches_on_one_payment_meet_the_duplicate_rule(boolean isFirstSentBeforeSecondStarts) {
         long first = shop.checked(ANN, List.of(carrying("monday", "order-1", "debit-1", 1_500L)));
         long second = shop.checked(ANN, List.of(carrying("tuesday", "order-1", "debit-1", 1_500L)));
 
-        for (long id : List.of(first, second)) {
-            shop.start(id, BOB);
+        shop.confirm(first, BOB);
+        shop.runWithoutSends();
+        if (isFirstSentBeforeSecondStarts) {
             shop.runAndSend();
         }
+        shop.confirm(second, BOB);
+        shop.runWithoutSends();
+        shop.runAndSend();
 
-        assertThat(shop.outcomes(second)).containsOnly(entry(REFUSED, 1));
-        assertThat(shop.sends()).isOne();
+        // While both refunds wait, each is external money to the other.
+        assertThat(shop.outcomes(first)).containsOnly(entry(isFirstSentBeforeSecondStarts ? PAID : NEEDS_PERSON, 1));
+        assertThat(shop.outcomes(second)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.lines(second)).extracting(LineResult::code).containsExactly("possible_duplicate");
+    }
+
+    @Test
+    void two_batches_with_one_key_pay_once() {
+        long first = shop.checked(ANN, tickets(1));
+        long second = shop.checked(ANN, tickets(2));
+
+        shop.start(first, BOB);
+        shop.start(second, BOB);
+        shop.runAndSend();
+
+        assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(1L, 1L);
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static dev.refundfence.engine.StoreFixture.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
@@ -30,6 +31,7 @@ import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.time.Duration;
@@ -174,12 +176,30 @@ public final class BatchFixture implements AutoCloseable {
     }
 
     Batches.Answer start(long id, Actor by) {
-        return batches.start(id, by, batch(id).digest(), Set.of());
+        return confirm(id, by, Set.of());
     }
 
     /** Starts the batch and confirms every warning. */
     Batches.Answer confirm(long id, Actor by) {
-        return batches.start(id, by, batch(id).digest(), Set.of(LineWarning.values()));
+        return confirm(id, by, Set.of(LineWarning.values()));
+    }
+
+    Batches.Answer confirm(long id, Actor by, Set<LineWarning> warnings) {
+        return batches.start(id, by, batch(id).digest(), warnings);
+    }
+
+    /** A batch that is cancelled after it has submitted up to ten lines, and before any is sent. */
+    long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {
+        long id = approved(lines);
+        runWithoutSends();
+        batches.cancel(id, ANN, "too early");
+        runWithoutSends();
+        return id;
+    }
+
+    /** The provider declines the send of this submitted line for good. */
+    void decline(String key) {
+        store.conclude(store.claimed(job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
     }
 
     Batch batch(long id) {
@@ -250,6 +270,11 @@ public final class BatchFixture implements AutoCloseable {
         List<LineResult> lines = new ArrayList<>();
         reports.forEachLine(id, lines::add);
         return lines;
+    }
+
+    /** The code of a refused line, or the words of a line's warnings; null if it has neither. */
+    static String codeOrWarnings(LineResult line) {
+        return line.code() != null || line.warnings().isEmpty() ? line.code() : LineWarning.join(line.warnings());
     }
 
     /** The outcomes that any line has, after checking that the counts are those of the lines, and that the provider has paid just those. */

@@ -54,14 +54,12 @@ class BatchProviderKindsTest {
         shop.store.evidenceArrived(
                 shop.job("k-1"), new ProviderOutcome.Failed("pr-1", "low", INSUFFICIENT_BALANCE), true);
         shop.runAndSend();
-        assertThat(shop.outcomes(id)).containsOnly(entry(NEEDS_PERSON, 1));
+        assertThat(shop.outcomes(id)).containsOnly(entry(isCancelled ? CANCELLED : NEEDS_PERSON, 1));
 
         topUp();
 
         assertThat(shop.sends()).isEqualTo(isCancelled ? 1 : 2);
-        assertThat(shop.lines(id))
-                .extracting(LineResult::outcome)
-                .containsExactly(isCancelled ? LineResult.Outcome.CANCELLED : PAID);
+        assertThat(shop.lines(id)).extracting(LineResult::outcome).containsExactly(isCancelled ? CANCELLED : PAID);
     }
 
     // As at Mollie.

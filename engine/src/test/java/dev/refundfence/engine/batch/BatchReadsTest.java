@@ -114,7 +114,7 @@ class BatchReadsTest {
         long id = shop.checked(ANN, tickets(4));
 
         assertThat(shop.lines(id))
-                .extracting(LineResult::verdict, LineResult::code)
+                .extracting(LineResult::verdict, BatchFixture::codeOrWarnings)
                 .containsExactly(
                         tuple(LineVerdict.ALREADY_REFUNDED, null),
                         tuple(LineVerdict.REFUSED, "exceeds_refundable"),

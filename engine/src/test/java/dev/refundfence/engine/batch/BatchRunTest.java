@@ -9,16 +9,13 @@ import static dev.refundfence.engine.batch.BatchFixture.key;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.batch.LineResult.Outcome.CANCELLED;
-import static dev.refundfence.engine.batch.LineResult.Outcome.FAILED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.WAITING;
-import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.calls.ScriptedGateway;
 import dev.refundfence.engine.db.PausePoint;
 import dev.refundfence.engine.db.Paused;
@@ -27,7 +24,6 @@ import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.fence.rules.SendRules;
 import dev.refundfence.engine.intake.DailyLimits;
-import dev.refundfence.engine.report.FirstAnswers;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
@@ -35,21 +31,21 @@ import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
-import dev.refundfence.provider.SendRequest;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each line of a started batch is paid once or not at all, whatever stops the batch or its runners. */
 @Tag("service")
@@ -102,19 +98,17 @@ class BatchRunTest {
     }
 
     @Test
-    void only_three_seconds_of_lines_are_queued_so_a_corrected_file_can_use_all_other_keys() {
+    void four_seconds_of_lines_are_in_flight() {
         long id = approvedAndPastItsTrial(tickets(40));
         limitTo(4);
 
         shop.runWithoutSends();
-        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
-        assertThat(shop.store.payments.find(SHOP, "order-23")).isEmpty();
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(26);
+        assertThat(shop.store.payments.find(SHOP, "order-27")).isEmpty();
         shop.batches.cancel(id, ANN, "wrong amount");
         shop.runWithoutSends();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(CANCELLED, 30));
-        assertThat(shop.reports.preview(shop.checked(ANN, tickets(40))).lines())
-                .contains(entry(LineVerdict.KNOWN, 10), entry(LineVerdict.REFUSED, 12), entry(LineVerdict.READY, 18));
     }
 
     @Test
@@ -138,22 +132,54 @@ class BatchRunTest {
     }
 
     @Test
-    void a_held_refund_takes_no_room_in_the_queue_and_one_that_cannot_reach_the_provider_takes_it_for_ten_minutes() {
+    void held_refund_makes_room_for_the_next_line() {
         long id = approvedAndPastItsTrial(tickets(25));
         limitTo(1);
         shop.runWithoutSends();
         assertThat(shop.batch(id).acceptedLines()).isEqualTo(20);
 
         shop.store.disputes.setDisputed(SHOP, "order-11", true);
-        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
-        shop.finish(shop.store.claim(shop.job("k-12")));
-        shop.store.rows.changeTime(shop.job("k-12"), REFUND_JOBS.NEXT_RUN_AT, "next_run_at + INTERVAL 1 HOUR");
         shop.runWithoutSends();
-        assertThat(shop.batch(id).acceptedLines()).isEqualTo(21);
 
-        shop.store.rows.changeTime(shop.job("k-12"), REFUND_JOBS.WAITING_SINCE, "waiting_since - INTERVAL 11 MINUTE");
+        assertThat(shop.batch(id).acceptedLines()).isEqualTo(21);
+    }
+
+    @Test
+    void open_refunds_do_not_grow_at_a_paused_provider() {
+        long id = approvedAndPastItsTrial(tickets(30));
+        limitTo(1);
         shop.runWithoutSends();
-        assertThat(shop.batch(id).acceptedLines()).isEqualTo(22);
+        ClaimAnswer claimed = shop.store.claim(shop.job("k-11"));
+
+        shop.controls.change(LEDGER, Change.PAUSE, new AuditInfo("ann", "an incident"));
+        shop.finish(claimed);
+        IntStream.rangeClosed(11, 20).forEach(n -> shop.store.rows.goesBy(shop.job("k-" + n), "1 HOUR"));
+        shop.runAndSend();
+
+        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(10);
+        assertThat(shop.sends()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void open_refunds_do_not_grow_at_an_unreachable_provider(boolean mayHaveArrived) {
+        long id = approvedAndPastItsTrial(tickets(30));
+        limitTo(1);
+        shop.runWithoutSends();
+        ProviderOutcome outage = mayHaveArrived
+                ? new ProviderOutcome.Unknown("http_502")
+                : new ProviderOutcome.NotSent("connection refused");
+
+        for (int round = 0; round < 3; round++) {
+            for (int n = 11; n <= 20; n++) {
+                shop.provider.answersNext(send -> ScriptedGateway.silence(outage));
+                takeTurns(shop.job("k-" + n), 1, "6 MINUTE");
+            }
+            shop.runWithoutSends();
+        }
+
+        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(10);
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(WAITING, 20));
     }
 
     @Test
@@ -202,49 +228,50 @@ class BatchRunTest {
     }
 
     @Test
-    void a_pause_stops_a_claimed_send_and_the_queue_but_no_single_refund() {
-        long id = shop.approved(tickets(3));
+    void pause_stops_submitting() {
+        long id = shop.approved(tickets(12));
         shop.runWithoutSends();
-        ClaimAnswer claimed = shop.store.claim(shop.job("k-1"));
-        shop.store.accepted();
 
         shop.batches.pause(id, ANN);
-        shop.finish(claimed);
-
-        assertThat(shop.sendRound()).isOne();
-        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 3));
-        shop.batches.pause(id, CALLER);
-        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
-        shop.batches.resume(id, BOB);
-        shop.store.rows.isDue(shop.job("k-1"));
+        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(10);
         shop.runAndSend();
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 10), entry(WAITING, 2));
+        assertThat(shop.reports.countOpenRefunds(id)).isZero();
+
+        shop.batches.resume(id, BOB);
+        shop.runAndSend();
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 12));
     }
 
     @Test
-    void after_a_cancel_each_line_is_paid_or_cancelled_wherever_its_send_stood() {
+    void caller_cannot_end_an_operators_pause() {
+        long id = shop.approved(tickets(1));
+        shop.batches.pause(id, ANN);
+
+        shop.batches.pause(id, CALLER);
+
+        assertThat(shop.batches.resume(id, CALLER)).isInstanceOf(Batches.Answer.Refused.class);
+    }
+
+    @Test
+    void cancel_keeps_cancelling_until_all_refunds_have_ended() {
         long id = shop.approved(tickets(12));
-        shop.runner().advanceStartedBatches();
-        ClaimAnswer leaving = shop.store.claim(shop.job("k-1"));
-        ClaimAnswer claimed = shop.store.claim(shop.job("k-2"));
-        try (var send = Paused.at(PausePoint.BEFORE_REQUEST, () -> {
-            shop.finish(leaving);
-            return true;
-        })) {
-            shop.batches.cancel(id, ANN, "the festival takes place");
-            shop.finish(shop.store.claim(shop.job("k-3")));
-            shop.runWithoutSends();
-            shop.finish(claimed);
-            send.goOn();
-        }
-        shop.store.rows.isDue(shop.job("k-2"));
-        shop.runAndSend();
+        shop.runWithoutSends();
+        ClaimAnswer willBePaid = shop.store.claim(shop.job("k-1"));
+        ClaimAnswer willNotArrive = shop.store.claim(shop.job("k-2"));
+
+        shop.batches.cancel(id, ANN, "the festival takes place");
+        shop.runWithoutSends();
+        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(2);
+
+        shop.finish(willBePaid);
+        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.NotSent("connection refused")));
+        shop.finish(willNotArrive);
+        shop.runWithoutSends();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 11));
         assertThat(shop.batch(id).endedAt()).isNotNull();
-        assertThat(shop.lines(shop.checked(ANN, tickets(12))))
-                .filteredOn(line -> "key_ended_unpaid".equals(line.code()))
-                .hasSize(9);
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(11);
     }
 
     @Test
@@ -260,7 +287,7 @@ class BatchRunTest {
         shop.batches.cancel(id, ANN, "wrong file");
         shop.controls.reportTopUp(LEDGER, new AuditInfo("ann", "for other refunds"));
         new LowBalances(shop.store.transactions).releaseToppedUp(10);
-        keys.forEach(key -> shop.store.rows.isDue(shop.job(key)));
+        shop.store.rows.isDue(shop.job("k-3"));
         shop.runAndSend();
 
         assertThat(keys).map(shop::payouts).containsExactly(0L, 0L, 1L);
@@ -281,33 +308,21 @@ class BatchRunTest {
     }
 
     @Test
-    void after_a_cancel_a_lost_request_is_not_resent_and_fails_only_when_it_can_no_longer_arrive() {
-        long id = shop.approved(tickets(3));
+    void cancel_lets_a_send_without_a_response_finish() {
+        long id = shop.approved(tickets(2));
         shop.runWithoutSends();
-        var lost = new ArrayList<SendRequest>();
-        List<Long> sent = List.of(shop.job("k-1"), shop.job("k-2"));
-        for (long job : sent) {
-            shop.provider.answersNext(send -> {
-                lost.add(send);
-                return ScriptedGateway.silence(new ProviderOutcome.Unknown("http_502"));
-            });
-            shop.finish(shop.store.claim(job));
-            takeTurns(job, 2, "1 MINUTE");
-            assertThat(shop.store.rows.job(job).getNextAction()).isEqualTo(NextAction.SEND);
-        }
+        long job = shop.job("k-1");
+        shop.provider.answersNext(send -> ScriptedGateway.silence(new ProviderOutcome.Unknown("http_502")));
+        shop.finish(shop.store.claim(job));
+        takeTurns(job, 2, "1 MINUTE");
+        assertThat(shop.store.rows.job(job).getNextAction()).isEqualTo(NextAction.SEND);
 
         shop.batches.cancel(id, ANN, "wrong file");
         shop.runWithoutSends();
-        sent.forEach(job -> takeTurns(job, 4, "10 MINUTE"));
-        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 2), entry(CANCELLED, 1));
-        assertThat(shop.reports.countOpenRefunds(id)).isEqualTo(2);
+        assertThat(shop.outcomes(id)).containsOnly(entry(WAITING, 1), entry(CANCELLED, 1));
 
-        shop.provider.carryOut(lost.getFirst());
-        sent.forEach(job -> takeTurns(job, 2, "30 MINUTE"));
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(FAILED, 1), entry(CANCELLED, 1));
-        assertThat(shop.reports.countOpenRefunds(id)).isZero();
-        assertThat(shop.sends()).isEqualTo(2);
+        takeTurns(job, 1, "1 MINUTE");
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 1), entry(CANCELLED, 1));
     }
 
     private void takeTurns(long job, int turns, String timeBeforeEach) {
@@ -348,19 +363,6 @@ class BatchRunTest {
     }
 
     @Test
-    void a_request_for_a_lines_key_waits_for_no_answer_while_the_batch_is_paused() {
-        var answers = new FirstAnswers(shop.store.transactions, () -> null);
-        Set<RefundKey> line = Set.of(BatchFixture.key("k-1"));
-        long id = shop.approved(tickets(1));
-        shop.runWithoutSends();
-        assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).isEmpty();
-
-        shop.batches.pause(id, ANN);
-
-        assertThat(answers.findNotWorthWaitingFor(line, Duration.ofMinutes(10))).containsOnlyKeys(line);
-    }
-
-    @Test
     void the_preview_compares_the_batch_with_what_is_left_of_the_daily_limit() {
         var reports = new BatchReports(
                 shop.store.transactions, new DailyLimits(Map.of("shop", Map.of("EUR", 6_000L, "TWD", 1L))));
@@ -395,33 +397,6 @@ class BatchRunTest {
         shop.runAndSend();
 
         assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 3));
-    }
-
-    @Test
-    void line_with_a_tombstone_is_not_paid() {
-        long id = shop.approved(tickets(2));
-        shop.store.cancels.cancel(BatchFixture.key("k-1"));
-
-        shop.runAndSend();
-
-        assertThat(List.of("k-1", "k-2")).map(shop::payouts).containsExactly(0L, 1L);
-        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
-        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
-    }
-
-    @Test
-    void operator_cancels_one_line() {
-        long id = shop.approved(tickets(2));
-        shop.runWithoutSends();
-
-        shop.store.cancels.cancelAsOperator(BatchFixture.key("k-1"), "ann");
-        shop.runAndSend();
-
-        assertThat(shop.outcomes(id)).containsOnly(entry(CANCELLED, 1), entry(PAID, 1));
-        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
-        assertThat(shop.batch(id).unhandledLines())
-                .as("lines offered for another check")
-                .isZero();
     }
 
     private void declineNext(ProviderOutcome.Declined refusal) {

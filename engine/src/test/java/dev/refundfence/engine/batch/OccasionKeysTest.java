@@ -55,7 +55,7 @@ class OccasionKeysTest {
             var again = tuple(LineVerdict.REFUSED, LineResult.OCCASION_REFUNDED);
             var payable = tuple(LineVerdict.NEEDS_CONFIRMATION, "may_be_paid");
             assertThat(shop.lines(second))
-                    .extracting(LineResult::verdict, LineResult::code)
+                    .extracting(LineResult::verdict, BatchFixture::codeOrWarnings)
                     .containsExactly(again, again, again, again, payable, payable);
         }
     }

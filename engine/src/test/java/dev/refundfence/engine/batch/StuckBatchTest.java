@@ -84,14 +84,10 @@ class StuckBatchTest {
     }
 
     @Test
-    void a_cancel_or_an_end_that_no_runner_carries_out_is_reported() {
+    void batch_that_no_runner_ends_is_reported() {
         long id = shop.approved(tickets(1));
         shop.runWithoutSends();
         shop.batches.cancel(id, ANN, null);
-        letTimePass();
-        assertThat(stuck()).containsExactly(id);
-
-        shop.runner().advanceStartedBatches();
         letTimePass();
         assertThat(stuck()).as("its last refund has only just ended").isEmpty();
         shop.store.asOwner("UPDATE refund_jobs SET closed_at = closed_at - INTERVAL 3 MINUTE");

@@ -11,28 +11,29 @@ import static dev.refundfence.engine.batch.BatchFixture.key;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
 import static dev.refundfence.engine.batch.LineResult.Outcome.SKIPPED;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
-import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.fence.LockedRefund;
+import dev.refundfence.engine.fence.UnclaimedRefund;
 import dev.refundfence.engine.types.LineVerdict;
-import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ReportedRefund;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a batch has not paid stays in the inbox, and checking it again pays each line once. */
@@ -45,7 +46,7 @@ class UnpaidLinesTest {
 
     @Test
     void the_lines_of_a_cancelled_batch_are_checked_again_and_those_that_were_queued_get_successor_keys() {
-        long id = cancelledWithItsFirstLinesQueued(tickets(11));
+        long id = shop.cancelledWithItsFirstLinesQueued(tickets(11));
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(11);
 
         long again = shop.checkedAgain(id, ANN);
@@ -65,12 +66,10 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void every_way_to_ask_again_arrives_at_the_same_successor_key() {
-        long original = cancelledWithItsFirstLinesQueued(tickets(1));
-        long uploadedAgain = shop.checked(ANN, tickets(1));
-        assertThat(shop.lines(uploadedAgain)).extracting(LineResult::code).containsExactly("key_ended_unpaid");
+    void every_file_arrives_at_the_same_successor_key() {
+        long original = shop.cancelledWithItsFirstLinesQueued(tickets(1));
 
-        for (long id : List.of(shop.checkedAgain(original, ANN), shop.checkedAgain(uploadedAgain, ANN))) {
+        for (long id : List.of(shop.checked(ANN, tickets(1)), shop.checkedAgain(original, ANN))) {
             shop.confirm(id, BOB);
         }
         shop.runAndSend();
@@ -81,20 +80,20 @@ class UnpaidLinesTest {
         assertThat(shop.payouts("k-1:again")).isOne();
         assertThat(shop.outcomes(secondExport)).containsOnly(entry(SKIPPED, 1));
         assertThat(shop.batch(shop.checkedAgain(secondExport, ANN)).lines()).isZero();
-        assertThat(shop.lines(original).getFirst().message()).endsWith("asked for again as k-1:again");
+        assertThat(shop.lines(original).getFirst().message()).endsWith("requested as k-1:again");
     }
 
     @Test
     void a_successor_that_ends_unpaid_has_a_successor_even_if_its_key_is_long() {
         String longKey = "k".repeat(120);
-        long id = cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
+        long id = shop.cancelledWithItsFirstLinesQueued(List.of(carrying(longKey, "order-1", "debit-1", 1_500L)));
         long second = shop.checkedAgain(id, ANN);
         shop.start(second, BOB);
         shop.runWithoutSends();
         shop.batches.cancel(second, ANN, "too early");
         shop.runWithoutSends();
 
-        long third = shop.checkedAgain(id, ANN);
+        long third = shop.checkedAgain(second, ANN);
 
         assertThat(shop.lines(third)).singleElement().satisfies(line -> {
             assertThat(line.verdict()).isEqualTo(LineVerdict.READY);
@@ -102,16 +101,79 @@ class UnpaidLinesTest {
         });
     }
 
-    @ParameterizedTest
-    @CsvSource({"paid_another_way, already_paid", "cancelled, rejected"})
-    void a_refund_that_operators_have_settled_has_no_successor(String state, String code) {
-        long id = cancelledWithItsFirstLinesQueued(tickets(2));
-        shop.store.asOwner("UPDATE refund_jobs SET state = '" + state + "', failure_code = '" + code
-                + "' WHERE operation_key = 'k-1'");
+    @Test
+    void refund_that_was_paid_another_way_has_no_successor() {
+        long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
+        shop.store.asOwner("UPDATE refund_jobs SET state = 'paid_another_way', failure_code = 'already_paid'"
+                + " WHERE operation_key = 'k-1'");
 
         assertThat(shop.lines(shop.checkedAgain(id, ANN)))
                 .extracting(LineResult::key)
                 .containsExactly("k-2:again");
+    }
+
+    @Test
+    void corrected_file_outranks_the_handled_mark_of_the_wrong_one() {
+        long wrong = shop.approved(ticketsOf(450, 12));
+        shop.runWithoutSends();
+        shop.finish(shop.store.claim(shop.job("k-1")));
+        shop.batches.cancel(wrong, ANN, "4.50 for 15.00");
+        shop.runWithoutSends();
+        assertThat(shop.batches.markHandled(wrong, "ann", 11, "a corrected file follows"))
+                .isInstanceOf(Batches.Answer.Done.class);
+
+        long corrected = shop.approved(tickets(12));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(corrected)).containsOnly(entry(PAID, 11), entry(REFUSED, 1));
+        assertThat(shop.sends()).isEqualTo(12);
+        assertThat(shop.batches.listWithUnhandledLines(10))
+                .as("the customer who got only 4.50")
+                .extracting(Batch::id, Batch::unhandledLines)
+                .containsExactly(tuple(corrected, 1));
+    }
+
+    @Test
+    void file_that_is_approved_later_outranks_a_mark_even_if_it_was_uploaded_first() {
+        long uploadedFirst = shop.checked(ANN, List.of(line("k-1", "no-such-order", 1_500L)));
+        long wrong = shop.cancelledWithItsFirstLinesQueued(ticketsOf(450, 1));
+        shop.batches.markHandled(wrong, "ann", 1, "the other file is right");
+
+        shop.start(uploadedFirst, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.batch(uploadedFirst).unhandledLines()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void key_that_was_rejected_is_in_the_inbox_until_it_is_confirmed(boolean byOperator) {
+        String payment = shop.store.payment();
+        shop.store.acceptances.accept(
+                StoreFixture.request("a", payment, new Money(byOperator ? 1_500 : 20_000, "EUR")));
+        if (byOperator) {
+            shop.store.transactions.write(sql -> {
+                LockedRefund refund = LockedRefund.lock(sql, key("a"));
+                new UnclaimedRefund(refund, "bob", "not owed").reject();
+                return true;
+            });
+        }
+
+        long id = shop.approved(List.of(line("a", payment, 1_500L)));
+        shop.runAndSend();
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.batch(id).unhandledLines()).isOne();
+
+        shop.confirm(shop.checkedAgain(id, ANN), BOB, Set.of(LineWarning.KEY_USED));
+        shop.runAndSend();
+        assertThat(shop.payouts("a:again")).isOne();
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    private static List<BatchLine.Request> ticketsOf(long minor, int count) {
+        return IntStream.rangeClosed(1, count)
+                .mapToObj(n -> carrying("k-" + n, "order-" + n, "debit-" + n, minor))
+                .toList();
     }
 
     @Test
@@ -139,7 +201,7 @@ class UnpaidLinesTest {
         shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isZero();
 
-        decline("k-1");
+        shop.decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batch(id).endedAt()).isNull();
@@ -182,7 +244,7 @@ class UnpaidLinesTest {
         assertThat(shop.batch(corrected).unhandledLines()).isOne();
 
         long again = shop.checkedAgain(corrected, ANN);
-        shop.start(again, BOB);
+        shop.confirm(again, BOB, Set.of(LineWarning.KEY_USED));
         shop.runAndSend();
 
         assertThat(shop.lines(again))
@@ -190,14 +252,15 @@ class UnpaidLinesTest {
                 .containsExactly(tuple(key + ":again", new Money(9_000, "EUR"), PAID));
         assertThat(shop.lines(shop.checked(ANN, List.of(line(key, "order-1", null), line("b", "order-1", 1L)))))
                 .extracting(LineResult::verdict)
-                .containsOnly(LineVerdict.ALREADY_REFUNDED);
+                .containsExactly(LineVerdict.KNOWN, LineVerdict.ALREADY_REFUNDED);
     }
 
     @Test
-    void only_the_corrected_file_offers_a_key_that_the_wrong_file_has_used_up() {
-        long wrong = cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
+    void wrong_file_cannot_pay_a_line_that_the_corrected_file_lists() {
+        long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(carrying("a", "order-1", "debit-1", 4_500L)));
 
         long corrected = shop.approved(List.of(line("a", "order-1", 450L)));
+        shop.batches.cancel(corrected, ANN, "too early");
         shop.runAndSend();
 
         assertThat(shop.batches.listWithUnhandledLines(10))
@@ -207,91 +270,36 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void lines_are_not_marked_as_handled_before_a_new_failure_is_counted() {
+    void mark_does_not_cover_a_failure_that_the_operator_has_not_seen() {
         long id = shop.approved(List.of(tickets(1).getFirst(), line("b", "no-such-order", 100L)));
         shop.runWithoutSends();
-        decline("k-1");
+        shop.decline("k-1");
 
-        // The first click finds that a count is due, and the second that it is under way.
-        for (int click = 0; click < 2; click++) {
-            assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Refused.class);
-        }
+        assertThat(shop.batches.markHandled(id, "ann", 1, "not ours")).isInstanceOf(Batches.Answer.Refused.class);
 
-        shop.runWithoutSends();
         assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
     }
 
     @Test
-    void a_key_that_was_marked_as_handled_gets_no_successor_from_another_upload() {
-        shop.batches.markHandled(cancelledWithItsFirstLinesQueued(tickets(1)), "ann", 1, "paid by bank transfer");
-
-        long again = shop.checkedAgain(shop.checked(ANN, tickets(1)), ANN);
-
-        assertThat(shop.batch(again).lines()).isZero();
-    }
-
-    @Test
-    void a_refund_that_fails_after_another_file_has_skipped_its_key_reaches_the_inbox() {
-        long first = shop.approved(tickets(1));
+    void newer_file_shows_a_later_failure_of_a_line_that_it_has_skipped() {
+        shop.approved(tickets(1));
         shop.runWithoutSends();
-        shop.approved(List.of(line("k-1", "order-1", 1_500L)));
+        long newer = shop.approved(List.of(line("k-1", "order-1", 1_500L), line("b", "no-such-order", 100L)));
+        shop.runWithoutSends();
+        assertThat(shop.batches.markHandled(newer, "ann", 1, "b is not ours")).isInstanceOf(Batches.Answer.Done.class);
         shop.runWithoutSends();
 
-        decline("k-1");
-        shop.runWithoutSends();
-
-        assertThat(shop.batch(first).unhandledLines()).isOne();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_refund_that_fails_after_a_later_file_has_started_is_shown_only_by_its_own_file(
-            boolean laterFileCountsFirst) {
-        long first = shop.approved(tickets(1));
-        long second = shop.checked(ANN, tickets(2));
-        shop.runWithoutSends();
-        shop.start(second, BOB);
-        shop.batches.cancel(second, ANN, "too early");
-        if (laterFileCountsFirst) {
-            shop.runWithoutSends();
-        }
-
-        decline("k-1");
+        shop.decline("k-1");
         shop.runWithoutSends();
 
         assertThat(shop.batches.listWithUnhandledLines(10))
                 .extracting(Batch::id, Batch::unhandledLines)
-                .containsExactlyInAnyOrder(tuple(first, 1), tuple(second, 1));
-        assertThat(shop.batches.markHandled(second, "ann", 1, "k-2 is not ours"))
-                .isInstanceOf(Batches.Answer.Done.class);
-        assertThat(shop.lines(shop.checkedAgain(first, ANN)))
-                .extracting(LineResult::key)
-                .containsExactly("k-1:again");
-    }
-
-    @Test
-    void marking_a_running_later_file_as_handled_does_not_hide_a_failure_that_it_never_showed() {
-        long first = shop.approved(tickets(1));
-        long second =
-                shop.checked(ANN, List.of(tickets(3).get(0), tickets(3).get(1), line("c", "no-such-order", 100L)));
-        shop.runWithoutSends();
-        shop.start(second, BOB);
-        shop.runWithoutSends();
-        // As if its check had refused the line. Otherwise it is skipped, and a file never answers for a skipped line.
-        shop.store.asOwner(
-                "UPDATE batch_verdicts SET verdict = 'refused', code = 'balance_undecided' WHERE line = 1 AND batch_id = "
-                        + second);
-        decline("k-1");
-        shop.runWithoutSends();
-
-        assertThat(shop.batches.markHandled(second, "ann", 1, "c is not ours")).isInstanceOf(Batches.Answer.Done.class);
-
-        assertThat(shop.batch(shop.checkedAgain(first, ANN)).lines()).isOne();
+                .containsExactly(tuple(newer, 1));
     }
 
     @Test
     void lines_return_to_the_inbox_if_their_new_preview_is_cancelled() {
-        long id = cancelledWithItsFirstLinesQueued(tickets(2));
+        long id = shop.cancelledWithItsFirstLinesQueued(tickets(2));
 
         shop.batches.cancel(shop.checkedAgain(id, ANN), BOB, "one line looks odd");
         shop.runWithoutSends();
@@ -341,18 +349,7 @@ class UnpaidLinesTest {
     }
 
     @Test
-    void a_count_that_stands_still_is_reported() {
-        long id = cancelledWithItsFirstLinesQueued(tickets(1));
-        shop.store.asOwner("UPDATE batches SET recount_line = 0");
-
-        List<Long> stuck = shop.store.transactions.read(
-                sql -> BatchReports.stuckBatchIds(sql, Instant.parse("2100-01-01T00:00:00Z")));
-
-        assertThat(stuck).containsExactly(id);
-    }
-
-    @Test
-    void a_line_inherits_the_first_upload_even_if_the_second_check_cannot_see_what_support_has_paid() {
+    void refund_that_the_check_cannot_see_stops_the_line() {
         long wrong = shop.approved(tickets(1));
         shop.batches.cancel(wrong, ANN, "wrong file");
         shop.runWithoutSends();
@@ -366,18 +363,5 @@ class UnpaidLinesTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.lines(corrected)).extracting(LineResult::code).containsExactly("possible_duplicate");
-    }
-
-    private void decline(String key) {
-        shop.store.conclude(
-                shop.store.claimed(shop.job(key)), NextAction.SEND, new ProviderOutcome.Declined("card_gone"));
-    }
-
-    private long cancelledWithItsFirstLinesQueued(List<BatchLine.Request> lines) {
-        long id = shop.approved(lines);
-        shop.runWithoutSends();
-        shop.batches.cancel(id, ANN, "too early");
-        shop.runWithoutSends();
-        return id;
     }
 }

@@ -133,10 +133,14 @@ class MovePaymentTest {
     }
 
     @Test
-    void line_of_a_started_batch_stops_the_move() {
-        batches.approved(List.of(line(1_500L)));
+    void waiting_line_is_not_paid_after_the_move() {
+        long batch = batches.approved(List.of(line(1_500L)));
 
-        assertThat(obstacle(desk.propose(move()))).isEqualTo(Obstacle.NOT_APPLICABLE);
+        desk.apply(move());
+        batches.runAndSend();
+
+        assertThat(batches.payouts(line(1_500L).key().value())).isZero();
+        assertThat(batches.batches.find(batch).orElseThrow().unhandledLines()).isOne();
     }
 
     @Test

@@ -51,7 +51,6 @@ public final class MoveRules {
         if (move.isIdTaken()) {
             return new Refused(Obstacle.NOT_APPLICABLE, "that caller has a payment of this id already");
         }
-
         return null;
     }
 }

@@ -129,7 +129,6 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         Outflow outflow = facts.outflow(details.outflow());
         return switch (resolution) {
             case CONFIRM_SUCCEEDED -> bookingRules().refusal(loaded);
-
             case CONFIRM_OUTFLOW, DISMISS_OUTFLOW ->
                 outflow != null && wouldChangeOutflow(resolution, outflow)
                         ? null
@@ -174,15 +173,7 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
             case PAID_ANOTHER_WAY ->
                 firstRefusal(
                         () -> refusalIfPaidOrEvidenceUnread(facts.outflowsPayingRefund(OutflowKind.REFUND)),
-                        () -> facts.isTransferConfirmed()
-                                ? null
-                                : firstRefusal(
-                                        () -> refusalByGate(PayoutFacts.ofRecords(
-                                                facts.booksOfManualPayout(),
-                                                facts.reviewed().id(),
-                                                facts.disputed())),
-                                        () -> sendRules().refusalToEndUnpaid(),
-                                        this::refusalIfPossiblyNotOwed));
+                        () -> facts.isTransferConfirmed() ? null : refusalOfManualPayout());
             case BOTH_OWED -> refusalIfPaidOrEvidenceUnread(facts.books().unreversedOutflowsOf(facts.refund()));
             case DISMISS_OUTFLOW -> refusalToDismissOutflow(loaded.sendsOfPaidRefund());
             case ACCEPT_DIFFERENCE -> refusalToAcceptCase(facts.findCase(details.caseId()));
@@ -225,6 +216,14 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
                                 + new Money(missing, facts.currency())
                                 + " of this refund; if the customer has it, wait until the provider reports it, or use confirm_outflow"
                                 + " or record_transfer; if not, correct the refund with confirm_succeeded or confirm_nothing_moved");
+    }
+
+    private @Nullable Refused refusalOfManualPayout() {
+        return firstRefusal(
+                () -> refusalByGate(PayoutFacts.ofRecords(
+                        facts.booksOfManualPayout(), facts.reviewed().id(), facts.disputed())),
+                () -> sendRules().refusalToEndUnpaid(),
+                this::refusalIfPossiblyNotOwed);
     }
 
     @SafeVarargs

@@ -9,12 +9,18 @@ import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.line;
 import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
 import static dev.refundfence.engine.batch.LineResult.Outcome.REFUSED;
+import static dev.refundfence.engine.batch.LineWarning.KEY_USED;
+import static dev.refundfence.engine.batch.LineWarning.MAY_BE_PAID;
+import static dev.refundfence.engine.batch.LineWarning.REPEATS_LINE;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.OperationKey;
 import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.BatchLine.ExportFacts;
 import dev.refundfence.engine.batch.BatchReports.Total;
 import dev.refundfence.engine.books.PaymentTables;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -29,21 +35,76 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A line that looks repeated is paid only after a confirmation, and that covers only the money that its check saw. */
+/** A line is paid only if each of its warnings is confirmed, and that covers only the money that its check saw. */
 @Tag("service")
-class RepeatedLinesTest {
+class LineWarningsTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();
+
+    @ParameterizedTest
+    @EnumSource(LineWarning.class)
+    void each_warning_is_confirmed_separately(LineWarning confirmed) {
+        String paidInDashboard = shop.store.payment();
+        refundInDashboard(paidInDashboard, "by-support", 2_000);
+        String rejected = shop.store.payment();
+        shop.store.acceptances.accept(StoreFixture.request("key_used", rejected, new Money(20_000, "EUR")));
+        var showsRefund = new ExportFacts(false, null, true);
+        long id = shop.checked(
+                ANN,
+                List.of(
+                        attempt("ready"),
+                        attempt("repeats_line"),
+                        line("may_be_paid", paidInDashboard, 2_000L),
+                        exported("refunded_in_file", shop.store.payment(), 2_000L, showsRefund),
+                        exported("more_than_shown", shop.store.payment(), null, new ExportFacts(false, 4_500L, false)),
+                        line("key_used", rejected, 2_000L),
+                        exported("two_warnings", paidInDashboard, 2_500L, showsRefund)));
+
+        shop.confirm(id, BOB, Set.of(confirmed));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2), entry(REFUSED, 5));
+        assertThat(shop.payouts(confirmed == KEY_USED ? "key_used:again" : confirmed.word()))
+                .isOne();
+        assertThat(shop.sends()).isEqualTo(2);
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(5);
+    }
+
+    @Test
+    void tickets_with_different_numbers_need_no_confirmation() {
+        String payment = shop.store.payment();
+        var numbered = new ExportFacts(true, null, false);
+
+        long id = shop.approved(
+                List.of(exported("a", payment, 2_000L, numbered), exported("b", payment, 2_000L, numbered)));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(PAID, 2));
+    }
+
+    @Test
+    void line_without_may_be_paid_has_seen_no_external_money() {
+        String payment = shop.store.payment();
+        refundInDashboard(payment, "before-the-check", 800);
+        long id = shop.checked(ANN, List.of(line("a", payment, 2_000L)));
+        refundInDashboard(payment, "after-the-check", 800);
+
+        shop.confirm(id, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("possible_duplicate");
+        assertThat(shop.sends()).isZero();
+    }
 
     @Test
     void an_order_that_is_listed_three_times_is_paid_once_and_the_other_lines_stay_in_the_inbox() {
         long id = shop.checked(CALLER, List.of(attempt("a"), attempt("b"), attempt("c")));
         assertThat(shop.reports.preview(id).totals())
                 .extracting(Total::lines, Total::payments, Total::warned)
-                .containsExactly(
-                        tuple(3, 1, List.of(new BatchReports.WarnedLines(Set.of(LineWarning.REPEATS_LINE), 2, 4_000))));
+                .containsExactly(tuple(3, 1, List.of(new BatchReports.WarnedLines(Set.of(REPEATS_LINE), 2, 4_000))));
 
         shop.start(id, CALLER);
         assertThat(shop.start(id, CALLER)).isInstanceOf(Batches.Answer.Done.class);
@@ -64,7 +125,7 @@ class RepeatedLinesTest {
         shop.runAndSend();
         assertThat(shop.lines(first))
                 .extracting(LineResult::code)
-                .containsExactly(null, "repeat_unconfirmed", "repeat_unconfirmed");
+                .containsExactly(null, "not_confirmed", "not_confirmed");
 
         long again = shop.checkedAgain(first, ANN);
         shop.confirm(again, BOB);
@@ -80,7 +141,7 @@ class RepeatedLinesTest {
         String payment = shop.store.payment();
         refundInDashboard(payment, "part", 2_000);
         long id = shop.checked(byOperator ? ANN : CALLER, List.of(line("a", payment, 3_000L)));
-        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("may_be_paid");
+        assertThat(shop.lines(id)).extracting(LineResult::warnings).containsExactly(Set.of(MAY_BE_PAID));
 
         shop.confirm(id, byOperator ? BOB : CALLER);
         shop.runAndSend();
@@ -162,6 +223,11 @@ class RepeatedLinesTest {
 
     private static BatchLine.Request attempt(String key) {
         return carrying(key, "order-1", "debit-1", 2_000L);
+    }
+
+    private static BatchLine.Request exported(String key, String payment, Long minor, ExportFacts facts) {
+        return new BatchLine.Request(
+                new OperationKey(key), payment, minor, "EUR", null, null, Map.of(), Map.of(), facts);
     }
 
     private PaymentBooks books(String paymentId) {

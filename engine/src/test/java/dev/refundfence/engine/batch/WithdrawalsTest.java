@@ -1,0 +1,180 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static dev.refundfence.engine.batch.BatchFixture.line;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.batch.LineResult.Outcome.PAID;
+import static dev.refundfence.engine.batch.LineResult.Outcome.WITHDRAWN;
+import static java.util.Map.entry;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.refund.CancelAnswer;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A withdrawn line is never paid, by any file, and is not in the inbox. */
+@Tag("service")
+@Tag("slow")
+@Tag("mariadb")
+class WithdrawalsTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
+
+    enum Way {
+        CALLER_BY_KEY,
+        OPERATOR_BY_KEY,
+        OPERATOR_BY_LINE
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CALLER_BY_KEY, false",
+        "CALLER_BY_KEY, true",
+        "OPERATOR_BY_KEY, false",
+        "OPERATOR_BY_KEY, true",
+        "OPERATOR_BY_LINE, false",
+        "OPERATOR_BY_LINE, true"
+    })
+    void line_is_withdrawn_while_its_batch_is_paused(Way way, boolean isSubmitted) {
+        long id = shop.approved(tickets(2));
+        if (isSubmitted) {
+            shop.runWithoutSends();
+        }
+        shop.batches.pause(id, ANN);
+
+        CancelAnswer answer = switch (way) {
+            case CALLER_BY_KEY -> withdrawals.cancel(key("k-1"));
+            case OPERATOR_BY_KEY -> withdrawals.cancelAsOperator(key("k-1"), "ann");
+            case OPERATOR_BY_LINE -> withdrawals.withdrawLine(id, 1, "ann", "took a voucher");
+        };
+        assertThat(answer)
+                .isInstanceOf(isSubmitted ? CancelAnswer.Cancelled.class : CancelAnswer.CancelledBeforeRequest.class);
+        assertThat(shop.outcomes(id)).containsEntry(WITHDRAWN, 1);
+        shop.batches.resume(id, ANN);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(WITHDRAWN, 1), entry(PAID, 1));
+        assertThat(shop.sends()).isOne();
+        assertThat(shop.batch(id).state()).isEqualTo(BatchState.FINISHED);
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+    }
+
+    @Test
+    void line_that_is_withdrawn_from_a_preview_leaves_its_sum() {
+        long id = shop.checked(ANN, tickets(2));
+
+        withdrawals.cancel(key("k-1"));
+        withdrawals.cancel(key("k-1"));
+
+        assertThat(shop.reports.preview(id).totals())
+                .extracting(BatchReports.Total::amount)
+                .containsExactly(new Money(1_500, "EUR"));
+        shop.start(id, BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isOne();
+    }
+
+    @Test
+    void tombstone_alone_stops_the_line() {
+        long id = shop.approved(tickets(2));
+
+        // As if the process had died before it marked the line.
+        shop.store.cancels.cancel(key("k-1"));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(id)).containsOnly(entry(WITHDRAWN, 1), entry(PAID, 1));
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void line_stays_withdrawn_in_a_recheck_and_in_a_new_file(boolean isSubmitted) {
+        long id = shop.approved(tickets(2));
+        if (isSubmitted) {
+            shop.runWithoutSends();
+        }
+        withdrawals.cancel(key("k-1"));
+        shop.batches.cancel(id, ANN, "too early");
+        shop.runWithoutSends();
+
+        long again = shop.checkedAgain(id, ANN);
+        shop.confirm(again, BOB);
+        shop.runAndSend();
+        long newFile = shop.checked(ANN, List.of(tickets(1).getFirst()));
+        shop.confirm(newFile, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(again)).containsOnly(entry(PAID, 1));
+        assertThat(shop.outcomes(newFile)).containsOnly(entry(WITHDRAWN, 1));
+        assertThat(shop.sends()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void used_up_key_is_withdrawn_before_any_file_has_its_successor(boolean hasFailed) {
+        long id = shop.approved(tickets(1));
+        shop.runWithoutSends();
+        if (hasFailed) {
+            shop.decline("k-1");
+        } else {
+            shop.batches.cancel(id, ANN, "too early");
+        }
+        shop.runWithoutSends();
+        assertThat(shop.batch(id).unhandledLines()).isOne();
+
+        withdrawals.cancel(key("k-1"));
+        shop.countUnpaidLines();
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+
+        long newFile = shop.checked(ANN, List.of(line("k-1", "order-1", 1_500L)));
+        shop.confirm(newFile, BOB);
+        shop.runAndSend();
+        assertThat(shop.outcomes(newFile)).containsOnly(entry(WITHDRAWN, 1));
+        assertThat(shop.sends()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"k-1, false", "k-1, true", "k-1:again, false", "k-1:again, true"})
+    void either_key_withdraws_a_line_under_its_successor(String key, boolean isSubmitted) {
+        long again = shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN);
+        shop.start(again, BOB);
+        if (isSubmitted) {
+            shop.runWithoutSends();
+        }
+
+        withdrawals.cancel(key(key));
+        shop.runAndSend();
+
+        assertThat(shop.outcomes(again)).containsOnly(entry(WITHDRAWN, 1));
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    @Test
+    void cancel_of_a_key_reports_that_its_successor_was_paid() {
+        shop.start(shop.checkedAgain(shop.cancelledWithItsFirstLinesQueued(tickets(1)), ANN), BOB);
+        shop.runAndSend();
+
+        assertThat(withdrawals.cancel(key("k-1"))).isInstanceOf(CancelAnswer.Closed.class);
+        assertThat(shop.payouts("k-1:again")).isOne();
+    }
+
+    @Test
+    void operator_cannot_withdraw_what_no_file_lists() {
+        long id = shop.approved(tickets(1));
+
+        assertThat(withdrawals.cancelAsOperator(key("k-2"), "ann")).isInstanceOf(CancelAnswer.NotFound.class);
+        assertThat(withdrawals.withdrawLine(id, 2, "ann", "a typo")).isInstanceOf(CancelAnswer.NotFound.class);
+    }
+}
