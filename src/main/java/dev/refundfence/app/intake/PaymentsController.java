@@ -197,7 +197,8 @@ class PaymentsController {
     private static ResponseEntity<PaymentResponse> toResponse(String paymentId, RegisterAnswer answer) {
         return switch (answer) {
             case RegisterAnswer.Registered r ->
- Created.at("/v1/payments/" + PaymentIds.toPathSegment(paymentId)).body(PaymentResponse.of(paymentId, r.payment()));
+                Created.at("/v1/payments/" + PaymentIds.toPathSegment(paymentId))
+                        .body(PaymentResponse.of(paymentId, r.payment()));
             case RegisterAnswer.AlreadyRegistered s -> ResponseEntity.ok(PaymentResponse.of(paymentId, s.payment()));
             case RegisterAnswer.Refused r -> throw IntakeProblem.of(r.code(), r.message());
         };
@@ -219,10 +220,12 @@ class PaymentsController {
         if (id != null && !OperationKey.isValid(id)) {
             throw StrictJson.invalid("lost_dispute_id must be " + OperationKey.FORMAT_DESCRIPTION);
         }
-        return PaymentResponse.of(paymentId, (id == null
-                        ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
-                        : disputes.reportLoss(caller, requireValidId(paymentId), id, minor, body.disputed()))
-                .orElseThrow(() -> notFound(paymentId)));
+        return PaymentResponse.of(
+                paymentId,
+                (id == null
+                                ? disputes.setDisputed(caller, requireValidId(paymentId), body.disputed())
+                                : disputes.reportLoss(caller, requireValidId(paymentId), id, minor, body.disputed()))
+                        .orElseThrow(() -> notFound(paymentId)));
     }
 
     /** Shows a payment with its balance and its newest refunds. */

@@ -147,7 +147,8 @@ record RefundResponse(
         RefundStatus refund = accepted.refund();
         ValidPaymentRequest carried = request.payment();
         boolean namesStoredOrProvidersId = request.paymentId().equals(refund.paymentId())
-                || (carried != null && request.paymentId().equals(carried.providerRef().providerPaymentId()));
+                || (carried != null
+                        && request.paymentId().equals(carried.providerRef().providerPaymentId()));
         return new RefundResponse(
                 key.operationKey().value(),
                 key.caller().value(),

@@ -131,7 +131,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         RegisterAnswer registration = checked.getCapturedMinor() == null
                 ? null
                 : new PaymentIntake(transactions)
-                        .registerIfUnknown(CheckedLine.paymentToRegister(batch.getCaller(), checked),
+                        .registerIfUnknown(
+                                CheckedLine.paymentToRegister(batch.getCaller(), checked),
                                 !providers.payments().readsEachPayment(checked.getProvider()));
         return transactions.run(sql -> {
             BatchesRecord row = lockIfUnchanged(sql);

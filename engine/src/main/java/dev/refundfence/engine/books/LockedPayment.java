@@ -290,7 +290,8 @@ public final class LockedPayment {
     public boolean trySetSecondId(String secondId) {
         row.setSecondId(secondId);
         flush();
-        // The unique key does not cover the first id of a payment that has two. Checking after the update leaves no race,
+        // The unique key does not cover the first id of a payment that has two. Checking after the update leaves no
+        // race,
         // because the update keeps new payments from taking the id.
         return PaymentTables.find(sql, row.getCaller(), secondId) == null;
     }

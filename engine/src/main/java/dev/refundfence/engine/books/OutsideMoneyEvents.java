@@ -24,7 +24,8 @@ final class OutsideMoneyEvents {
         boolean wasOutside = isAnnouncedAsOutsideMoney(before);
         boolean isOutside = isAnnouncedAsOutsideMoney(after);
         if (wasOutside && (!isOutside || moved)) {
-            OutboxWriter.publish(sql, "outside.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
+            OutboxWriter.publish(
+                    sql, "outside.reversed", before, secondPaymentId(sql, before), OutflowState.REVERSED, now);
         }
         Outflow is = Outflows.toOutflow(after);
         if (isOutside
@@ -36,7 +37,8 @@ final class OutsideMoneyEvents {
     }
 
     private static @Nullable String secondPaymentId(DSLContext sql, OutflowsRecord row) {
-        return LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId()).secondId();
+        return LockedPayment.lockExisting(sql, row.getCaller(), row.getPaymentId())
+                .secondId();
     }
 
     /** False for the provider's refund that pays a refund request of the caller, because that request has its own events. */

@@ -72,8 +72,8 @@ public final class Payments implements KnownPayments {
                     row.getOutsideMinor(),
                     row.getExcessMinor(),
                     Disputes.isDisputed(row),
- row.getSecondId(),
- new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));
+                    row.getSecondId(),
+                    new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));
         }
     }
 

@@ -172,7 +172,8 @@ public final class Transitions {
         RecentCommits recentCommits = Transactions.of(sql).recentCommits();
         Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
-            OutboxWriter.publish(sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row));
+            OutboxWriter.publish(
+                    sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row));
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

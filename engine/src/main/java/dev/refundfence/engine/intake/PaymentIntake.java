@@ -64,7 +64,8 @@ public final class PaymentIntake {
                 requireNoConflict(
                         payments,
                         stored.filter(owner -> payment.hasProvidersId())
-                                .map(owner -> payment.withPaymentId(owner.payment().paymentId()))
+                                .map(owner ->
+                                        payment.withPaymentId(owner.payment().paymentId()))
                                 .orElse(payment));
                 return new RegisterAnswer.AlreadyRegistered(stored.orElseThrow(() -> taken));
             }
@@ -108,7 +109,8 @@ public final class PaymentIntake {
     private RegisterAnswer registerAgain(Payment stored, Payment payment, @Nullable DeclaredHistory history) {
         try {
             return writeRefusingHistoryConflicts(sql -> {
-                LockedPayment locked = LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
+                LockedPayment locked =
+                        LockedPayment.lockExisting(sql, stored.caller().value(), stored.paymentId());
                 addSecondIdIfNew(locked, payment);
                 correctFileClaims(locked, payment);
                 return new RegisterAnswer.AlreadyRegistered(update(locked, payment, history));
@@ -127,7 +129,8 @@ public final class PaymentIntake {
                 .filter(owner -> owner.payment().caller().equals(payment.caller()));
         byId.filter(stored -> !stored.fileClaims().any())
                 .ifPresent(stored -> requireSameExceptAmount(stored.payment(), payment));
-        if (byId.isPresent() || byProviderId.filter(StoredPayment::mayGetSecondId).isEmpty()) {
+        if (byId.isPresent()
+                || byProviderId.filter(StoredPayment::mayGetSecondId).isEmpty()) {
             requireProviderIdNotTaken(payments, payment);
         }
         return byId.or(() -> byProviderId);
@@ -387,7 +390,8 @@ public final class PaymentIntake {
 
     private static LockedPayment lock(DSLContext sql, Payment payment) {
         String caller = payment.caller().value();
-        LockedPayment locked = LockedPayment.lock(sql, caller, PaymentTables.storedId(sql, caller, payment.paymentId()));
+        LockedPayment locked =
+                LockedPayment.lock(sql, caller, PaymentTables.storedId(sql, caller, payment.paymentId()));
         if (locked == null) {
             throw new RefusedException(
                     RefusalCode.PAYMENT_UNKNOWN,

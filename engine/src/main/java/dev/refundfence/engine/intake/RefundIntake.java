@@ -333,7 +333,8 @@ public final class RefundIntake {
 
     /** Replaces a payment's second id by the id under which it is stored. */
     private static ValidRefundRequest withStoredPaymentId(DSLContext sql, ValidRefundRequest request) {
-        return request.withPaymentId(PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
+        return request.withPaymentId(
+                PaymentTables.storedId(sql, request.key().caller().value(), request.paymentId()));
     }
 
     /** Null if the request's payment is not registered. */

@@ -195,8 +195,8 @@ public final class Registrations {
         }
         return known.find(new Payment.ProviderRef(request.providerRef().provider(), gateway.account(), providersId))
                 .filter(owner -> owner.payment().caller().equals(request.caller()))
-                .filter(owner -> !hasCallerChosenId(request)
-                        || (owner.payment().hasProvidersId() && owner.secondId() == null))
+                .filter(owner ->
+                        !hasCallerChosenId(request) || (owner.payment().hasProvidersId() && owner.secondId() == null))
                 .orElse(null);
     }
 

@@ -148,7 +148,8 @@ public final class PersonalContent {
                                             BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
                                             BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE),
                                             batchLineHasCell(PAYMENTS.PAYMENT_ID)
-                                                    .or(batchLineHasCell(PAYMENTS.NEWEST_ID)).or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
+                                                    .or(batchLineHasCell(PAYMENTS.NEWEST_ID))
+                                                    .or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
                                     false))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
             new ErasableTable(SETTLEMENT_EXPLANATIONS, DSL.falseCondition(), List.of()));

@@ -69,7 +69,10 @@ public record RefundQueries(Transactions transactions) {
      * @param secondPaymentId see {@link StoredPayment#secondId}
      */
     public record RefundWithExtras(
-            RefundDetails.Refund refund, ValidRefundRequest.Extras extras, boolean sendsMetadata, @Nullable String secondPaymentId) {
+            RefundDetails.Refund refund,
+            ValidRefundRequest.Extras extras,
+            boolean sendsMetadata,
+            @Nullable String secondPaymentId) {
 
         /** What goes to the provider with the refund: the provider fields, and then the labels as {@code metadata.NAME}. */
         public Map<String, Object> sentFields() {
@@ -83,7 +86,10 @@ public record RefundQueries(Transactions transactions) {
         /** Without the reason, the metadata and the provider fields. */
         public RefundWithExtras withoutText() {
             return new RefundWithExtras(
-                    refund, new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()), sendsMetadata, secondPaymentId);
+                    refund,
+                    new ValidRefundRequest.Extras(null, Map.of(), extras.bulk()),
+                    sendsMetadata,
+                    secondPaymentId);
         }
     }
 
@@ -151,7 +157,7 @@ public record RefundQueries(Transactions transactions) {
                         row.get(REFUND_JOBS.BULK),
                         SentFields.providerFields(refund.operationKey(), row.get(REFUND_JOBS.PROVIDER_FIELDS))),
                 row.get(REFUND_JOBS.SENDS_METADATA),
- row.get(SECOND_PAYMENT_ID));
+                row.get(SECOND_PAYMENT_ID));
     }
 
     /** Null if there is no such refund. */

@@ -45,7 +45,7 @@ class PaymentIdsTest {
     private final BatchFixture shop = new BatchFixture();
 
     private final StoreFixture store = shop.store;
-    private final Registrations registrations = new Registrations(store.transactions, shop.provider.alone());
+    private final Registrations registrations = new Registrations(store.transactions, shop.providers);
     private final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
 
     @Test

@@ -24,7 +24,12 @@ public final class OutboxWriter {
      * @param secondPaymentId null if the payment has only one id
      * @param moved the amount paid, which may differ from the requested one; null if none was
      */
-    public static void publish(DSLContext sql, String type, RefundJobsRecord row, @Nullable String secondPaymentId, @Nullable Money moved) {
+    public static void publish(
+            DSLContext sql,
+            String type,
+            RefundJobsRecord row,
+            @Nullable String secondPaymentId,
+            @Nullable Money moved) {
         insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, secondPaymentId, moved), row.getUpdatedAt());
     }
 
@@ -32,11 +37,17 @@ public final class OutboxWriter {
      * Writes an event about money that left a payment outside our refunds. Events with the same {@code job_id} are delivered in order; here
      * {@code job_id} is the negated id of {@code row}, so that it equals no refund's id.
      */
-    public static void publish(DSLContext sql, String type, OutflowsRecord row, @Nullable String secondPaymentId, OutflowState state, Instant now) {
+    public static void publish(
+            DSLContext sql,
+            String type,
+            OutflowsRecord row,
+            @Nullable String secondPaymentId,
+            OutflowState state,
+            Instant now) {
         ObjectNode money = JsonNodeFactory.instance.objectNode();
         money.put("caller", row.getCaller());
         money.put("payment_id", row.getPaymentId());
-money.put("second_payment_id", secondPaymentId);
+        money.put("second_payment_id", secondPaymentId);
         money.put("provider", row.getProvider());
         money.put("kind", row.getKind().word());
         money.put("reference", row.getReference());
@@ -78,7 +89,7 @@ money.put("second_payment_id", secondPaymentId);
         refund.put("operation_key", row.getOperationKey());
         refund.put("caller", row.getCaller());
         refund.put("payment_id", row.getPaymentId());
-refund.put("second_payment_id", secondPaymentId);
+        refund.put("second_payment_id", secondPaymentId);
         refund.put("batch_id", row.getBatchId());
         refund.put("provider", row.getProvider());
         refund.put("amount_minor", row.getAmountMinor());
