@@ -8,6 +8,7 @@ import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.refund.MoneyStatus;
 import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StandstillCause;
 import dev.refundfence.engine.settlement.DifferenceKind;
@@ -110,6 +111,7 @@ class BundlesTest {
         assertHasMessages(BatchPauseReason.values(), "batch_step.");
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(LineVerdict.values(), "verdict.");
+        assertHasMessages(LineWarning.values(), "warning.", "warning_advice.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");
         assertHasMessages(allBut(BatchState.UPLOADING), "batch_state.");
         assertHasMessages(allBut(BatchPauseReason.LOW_BALANCE), "batch_pause.");

@@ -77,6 +77,8 @@ class CallerAccessTest {
             GET /desk/batch/progress?id=$running&seen=x
             GET /desk/batch/lines?id=$batch
             GET /desk/batch/cancel?id=$batch
+            GET /desk/batch/pause?id=$running
+            GET /desk/batch/approve?id=$batch
             POST /desk/batch/approve id=$batch&digest=$digest
             POST /desk/batch/pause id=$running
             POST /desk/batch/resume id=$paused&seen=$pausedAt

@@ -268,7 +268,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
                     .groupBy(REFUND_JOBS.BATCH_STATUS, step)
                     .forEach(group -> {
                         LineResult.Outcome outcome = LineResult.Outcome.of(group.value1());
-                        if (outcome != LineResult.Outcome.SKIPPED) {
+                        if (outcome != LineResult.Outcome.SKIPPED && outcome != LineResult.Outcome.WITHDRAWN) {
                             int[] counts = outcome == LineResult.Outcome.PAID ? paid : unpaid;
                             counts[Math.clamp(group.value2(), 0, steps - 1)] += group.value3();
                         }
@@ -346,6 +346,18 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     public List<LineResult> lines(long id, @Nullable LineVerdict verdict, int afterLine, int limit) {
         return transactions.read(sql ->
                 toResults(sql, fetchBatchRow(sql, id), CheckedLine.readPage(sql, id, verdict, afterLine, limit)));
+    }
+
+    /** As {@link #lines}, for the payable lines that have this warning. */
+    public List<LineResult> linesWithWarning(long id, LineWarning warning, int afterLine, int limit) {
+        return transactions.read(sql ->
+                toResults(sql, fetchBatchRow(sql, id), CheckedLine.readWarned(sql, id, warning, afterLine, limit)));
+    }
+
+    /** As {@link #lines}, for the lines that were withdrawn before or after they became refunds. May read all lines of the batch. */
+    public List<LineResult> withdrawnLines(long id, int afterLine, int limit) {
+        return transactions.read(
+                sql -> toResults(sql, fetchBatchRow(sql, id), CheckedLine.readWithdrawn(sql, id, afterLine, limit)));
     }
 
     /** Adds what has become of these lines of the batch. */

@@ -2,6 +2,7 @@ package dev.refundfence.engine.batch;
 
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
@@ -37,6 +38,24 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
                         .gt(afterLine)
                         .and(verdict == null ? DSL.noCondition() : BATCH_VERDICTS.VERDICT.eq(verdict)),
                 limit);
+    }
+
+    /** As {@link #readPage}, for the payable lines that have this warning. */
+    static List<CheckedLine> readWarned(DSLContext sql, long batchId, LineWarning warning, int afterLine, int limit) {
+        Condition which = DSL.and(
+                BATCH_VERDICTS.VERDICT.eq(LineVerdict.NEEDS_CONFIRMATION),
+                BATCH_VERDICTS.LINE.gt(afterLine),
+                DSL.condition("FIND_IN_SET({0}, {1}) > 0", DSL.val(warning.word()), BATCH_VERDICTS.WARNINGS));
+        return read(sql, "ix_batch_verdicts_verdict", batchId, which, limit);
+    }
+
+    /** As {@link #readPage}, for the withdrawn lines. A line that was already a refund when it was withdrawn keeps its verdict. */
+    static List<CheckedLine> readWithdrawn(DSLContext sql, long batchId, int afterLine, int limit) {
+        Condition hasWithdrawnRefund = BATCH_VERDICTS.REFUND_KEY.in(DSL.select(REFUND_JOBS.OPERATION_KEY)
+                .from(BatchRefunds.BY_STATUS)
+                .where(REFUND_JOBS.BATCH_ID.eq(batchId), REFUND_JOBS.BATCH_STATUS.eq(BatchRefunds.WITHDRAWN)));
+        Condition isWithdrawn = BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN).or(hasWithdrawnRefund);
+        return read(sql, "PRIMARY", batchId, BATCH_VERDICTS.LINE.gt(afterLine).and(isWithdrawn), limit);
     }
 
     private static List<CheckedLine> read(DSLContext sql, String index, long batchId, Condition which, int limit) {

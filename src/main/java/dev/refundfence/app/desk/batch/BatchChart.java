@@ -37,6 +37,7 @@ record BatchChart(
             Outcome.CANCELLED,
             Outcome.NEEDS_PERSON,
             Outcome.WAITING,
+            Outcome.WITHDRAWN,
             Outcome.SKIPPED,
             Outcome.REFUSED);
 
@@ -62,18 +63,22 @@ record BatchChart(
         return lineCount(Outcome.REFUSED);
     }
 
-    /** The number of lines that are to be paid: all except the refused and the skipped ones. */
+    public int withdrawn() {
+        return lineCount(Outcome.WITHDRAWN);
+    }
+
+    /** The number of lines that are to be paid: all except the refused, the withdrawn and the skipped ones. */
     public int payable() {
-        return progress.batch().lines() - refused() - lineCount(Outcome.SKIPPED);
+        return progress.batch().lines() - refused() - withdrawn() - lineCount(Outcome.SKIPPED);
     }
 
     public int unpaid() {
         return lineCount(Outcome.FAILED) + lineCount(Outcome.CANCELLED);
     }
 
-    /** The number of lines whose refund is still waiting or needs an operator. */
-    public int open() {
-        return payable() - paid() - unpaid();
+    /** The number of lines that have yet to become refunds. {@code openRefunds} is counted a moment later, so it may be too high. */
+    public int unsubmitted(int openRefunds) {
+        return Math.max(0, payable() - paid() - unpaid() - openRefunds);
     }
 
     private int lineCount(Outcome outcome) {

@@ -134,7 +134,8 @@ class BatchPagesController {
     }
 
     private static String stateToken(Batch batch) {
-        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null);
+        return batch.state() + "-" + batch.changedAt().toEpochMilli() + "-" + (batch.endedAt() != null) + "-"
+                + (batch.unhandledLines() > 0);
     }
 
     private ModelAndView progressPage(String view, Batch batch, CurrentUser user) {
@@ -150,13 +151,11 @@ class BatchPagesController {
                 .filter(provider -> batch.state() == BatchState.RUNNING
                         && providerControls.get(provider).sendsPaused())
                 .toList();
-        if (batch.state() == BatchState.CANCELLED) {
-            page.addObject("mayStillBePaid", reports.countOpenRefunds(batch.id()));
-        }
         Instant expectedEnd = pausedProviders.isEmpty() ? progress.expectedEnd() : null;
         return page.addObject(
                         "chart", new BatchChart(progress, reports.chartPoints(batch.id(), PLOT_STEPS), expectedEnd))
                 .addObject("totals", totals)
+                .addObject("openRefunds", reports.countOpenRefunds(batch.id()))
                 .addObject("pausedProviders", pausedProviders)
                 .addObject(
                         "groups",
@@ -169,20 +168,12 @@ class BatchPagesController {
         long id = preview.batch().id();
         return new ModelAndView("batch-preview", "batch", preview.batch())
                 .addObject("totals", preview.totals())
-                .addObject(
-                        "withoutRepeats",
-                        preview.totals().stream()
-                                .map(total -> total.confirming(Set.of()).amount())
-                                .toList())
+                .addObject("warnings", LineSum.byWarning(preview.totals()))
+                .addObject("unwarned", LineSum.paid(preview.totals(), Set.of()))
+                .addObject("warned", LineSum.unconfirmed(preview.totals(), Set.of()))
                 .addObject(
                         "payments",
                         preview.totals().stream().mapToInt(Total::payments).sum())
-                .addObject(
-                        "repeatsInFile",
-                        preview.totals().stream()
-                                .mapToInt(total -> total.withWarning(LineWarning.REPEATS_LINE)
-                                        .lines())
-                                .sum())
                 .addObject("duration", preview.duration())
                 .addObject("limitLeft", preview.dailyLimitLeft())
                 .addObject(
@@ -193,23 +184,26 @@ class BatchPagesController {
                         preview.lines().entrySet().stream()
                                 .collect(
                                         Collectors.toMap(count -> count.getKey().word(), count -> count.getValue())))
-                .addObject("repeated", reports.lines(id, LineVerdict.NEEDS_CONFIRMATION, 0, PREVIEWED_LINES))
+                .addObject("firstWarned", reports.lines(id, LineVerdict.NEEDS_CONFIRMATION, 0, PREVIEWED_LINES))
                 .addObject("refused", reports.lines(id, LineVerdict.REFUSED, 0, PREVIEWED_LINES))
                 .addObject("ready", reports.lines(id, LineVerdict.READY, 0, PREVIEWED_LINES / 2));
     }
 
+    /** Lists all lines, those with a {@code verdict}, or the payable ones with a {@code warning}. */
     @GetMapping("/desk/batch/lines")
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     String listLines(
             @RequestParam long id,
             @RequestParam @Nullable LineVerdict verdict,
+            @RequestParam @Nullable LineWarning warning,
             @RequestParam(defaultValue = "0") int after,
             Model model) {
         Batch batch = findOrThrow(id);
-        List<LineResult> lines = reports.lines(id, verdict, after, PAGE_SIZE);
+        List<LineResult> lines = readLines(id, verdict, warning, after);
         model.addAttribute("batch", batch)
                 .addAttribute("verdict", verdict)
+                .addAttribute("warning", warning)
                 .addAttribute("verdicts", LineVerdict.values())
                 .addAttribute("lines", lines)
                 .addAttribute(
@@ -218,27 +212,54 @@ class BatchPagesController {
         return "batch-lines";
     }
 
-    /** {@code payRepeats} is the button that approves the lines that look repeated too, and {@code repeatsMeant} the checkbox that it needs. */
+    private List<LineResult> readLines(
+            long id, @Nullable LineVerdict verdict, @Nullable LineWarning warning, int after) {
+        if (warning != null) {
+            return reports.linesWithWarning(id, warning, after, PAGE_SIZE);
+        }
+        return verdict == LineVerdict.WITHDRAWN
+                ? reports.withdrawnLines(id, after, PAGE_SIZE)
+                : reports.lines(id, verdict, after, PAGE_SIZE);
+    }
+
+    /** Shows what is paid with the ticked warnings. The preview cannot add that up, because a line may have several warnings. */
+    @GetMapping("/desk/batch/approve")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    String confirmApproval(
+            @RequestParam long id, @RequestParam(defaultValue = "") Set<LineWarning> confirm, Model model) {
+        Batch batch = findOrThrow(id);
+        if (batch.state() != BatchState.CHECKED) {
+            return redirectToBatch(id);
+        }
+        List<Total> totals = reports.preview(id).totals();
+        model.addAttribute("batch", batch)
+                .addAttribute("confirmed", confirm)
+                .addAttribute("warnings", LineSum.byWarning(totals))
+                .addAttribute("paid", LineSum.paid(totals, confirm))
+                .addAttribute("unconfirmed", LineSum.unconfirmed(totals, confirm));
+        return "batch-approve";
+    }
+
+    /** A line is paid only if {@code confirm} has all of its warnings. */
     @PostMapping("/desk/batch/approve")
     @PreAuthorize("hasRole('APPROVER')")
     @CallerScoped
     String approve(
             @RequestParam long id,
             @RequestParam String digest,
-            @RequestParam(defaultValue = "false") boolean payRepeats,
-            @RequestParam(defaultValue = "false") boolean repeatsMeant,
+            @RequestParam(defaultValue = "") Set<LineWarning> confirm,
             CurrentUser user,
             RedirectAttributes redirect) {
-        if (payRepeats && !repeatsMeant) {
-            Notice.flashRefusal(redirect, message("batch.repeats_unconfirmed"));
-            return redirectToBatch(id);
-        }
-        return redirectWithNotice(
-                id,
-                batches.start(
-                        id, Actor.operator(user.name()), digest, payRepeats ? Set.of(LineWarning.values()) : Set.of()),
-                message("batch.approved"),
-                redirect);
+        Answer answer = batches.start(id, Actor.operator(user.name()), digest, confirm);
+        return redirectWithNotice(id, answer, message("batch.approved"), redirect);
+    }
+
+    @GetMapping("/desk/batch/pause")
+    @PreAuthorize("hasRole('VIEWER')")
+    @CallerScoped
+    ModelAndView confirmPause(@RequestParam long id, CurrentUser user) {
+        return progressPage("batch-pause", findOrThrow(id), user);
     }
 
     @PostMapping("/desk/batch/pause")
@@ -307,8 +328,7 @@ class BatchPagesController {
     @PreAuthorize("hasRole('VIEWER')")
     @CallerScoped
     ModelAndView confirmCancel(@RequestParam long id, CurrentUser user) {
-        return progressPage("batch-cancel", findOrThrow(id), user)
-                .addObject("mayStillBePaid", reports.countOpenRefunds(id));
+        return progressPage("batch-cancel", findOrThrow(id), user);
     }
 
     /**

@@ -156,7 +156,7 @@ public enum MoneyStatus implements LowerCaseEnum {
                 case DISPUTED -> DISPUTED;
             };
         }
-        if (view.isPaused() || view.batchState() == BatchState.PAUSED) {
+        if (view.isPaused()) {
             return PAUSED;
         }
         String stop = view.details().stopReason();

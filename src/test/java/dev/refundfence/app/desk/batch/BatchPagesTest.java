@@ -1,6 +1,7 @@
 package dev.refundfence.app.desk.batch;
 
 import static dev.refundfence.app.desk.page.Messages.message;
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.desk.DeskClient;
@@ -17,6 +18,7 @@ import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.intake.PaymentPreviews;
@@ -26,9 +28,13 @@ import dev.refundfence.engine.types.BatchState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A batch's page says why the batch waits, and a form that was read before a change does nothing. Ann uploads, and Bob approves. */
 @Tag("service")
@@ -47,7 +53,7 @@ class BatchPagesTest {
 
     @AfterEach
     void leaveTheInbox() {
-        store.rows.execute("UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0 WHERE id >= " + id);
+        store.rows.execute("UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0, needs_count = FALSE WHERE id >= " + id);
     }
 
     @Test
@@ -184,16 +190,15 @@ class BatchPagesTest {
         check();
         bob.open(page).send("/desk/batch/approve");
         store.asOwner("UPDATE payments SET captured_minor = 100 WHERE payment_id = '" + payment + "'");
-        while (batch().endedAt() == null) {
-            assertThat(runner().advanceStartedBatches()).isTrue();
-        }
+        submitLines();
         assertThat(ann.open("/desk").text()).contains(alert, "Lines not paid: 2");
 
         DeskClient.Page outdated = ann.open(page);
-        set("unhandled_lines = 3");
-        assertThat(outdated.send("/desk/batch/handled", "reason", "voucher").text())
-                .contains("Nothing was changed");
-        ann.open(page).send("/desk/batch/handled", "reason", "voucher");
+        new Withdrawals(store.transactions).withdrawLine(id, 1, "bob", "voucher");
+        DeskClient.Page current = outdated.send("/desk/batch/handled", "reason", "a typo");
+        assertThat(current.text()).contains("Nothing was changed", "Lines not paid: 1");
+        current.send("/desk/batch/handled", "reason", "a typo");
+        runner().countUnpaidLines();
 
         assertThat(ann.open("/desk").text()).doesNotContain(alert);
     }
@@ -210,38 +215,181 @@ class BatchPagesTest {
         runner().checkUploadedBatches();
 
         assertThat(preview.send("/desk/batch/approve").text()).contains("Nothing was changed", "within 7 days");
-        runner().advanceStartedBatches();
+        submitLines();
         assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
 
         assertThat(ann.open(page).send("/desk/batch/check-again").text()).contains("The unpaid lines of batch " + id);
+    }
+
+    @Test
+    void each_warning_has_its_own_unticked_checkbox() {
+        long tickets = uploadWithWarnings();
+        DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
+
+        assertThat(preview.select("input[type=checkbox]").eachAttr("value"))
+                .containsExactly("REFUNDED_IN_FILE", "REPEATS_LINE");
+        assertThat(preview.select("input[checked], input[disabled]")).isEmpty();
+        assertThat(preview.text())
+                .contains(
+                        "Up to 4 refunds for €37.00",
+                        "If no warning is confirmed: 1 refund for €10.00",
+                        "3 lines for €27.00 may not be owed",
+                        "The file shows a refund or chargeback 2 lines, €17.00",
+                        "Same payment and amount as an earlier line 2 lines, €20.00")
+                .doesNotContain("Approve and send");
+        assertThat(preview.select(".warning a").eachAttr("href"))
+                .map(link -> orders(bob.open(link)))
+                .containsExactly(List.of("#1003", "#1004"), List.of("#1002", "#1003"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''                                             | 1 refund for €10.00  | 3 lines for €27.00 | 1001
+            &confirm=REPEATS_LINE                          | 2 refunds for €20.00 | 2 lines for €17.00 | 1001 1002
+            &confirm=REFUNDED_IN_FILE                      | 2 refunds for €17.00 | 2 lines for €20.00 | 1001 1004
+            &confirm=REPEATS_LINE&confirm=REFUNDED_IN_FILE | 4 refunds for €37.00 | Confirmed          | 1001 1002 1003 1004
+            """)
+    void only_lines_with_all_warnings_ticked_are_submitted(String ticked, String paid, String rest, String orders) {
+        long tickets = uploadWithWarnings();
+
+        DeskClient.Page dialog = bob.open("/desk/batch/approve?id=" + tickets + ticked);
+        assertThat(dialog.text()).contains("Will be paid " + paid + " ", rest);
+        dialog.send("/desk/batch/approve");
+        submitLines();
+
+        List<String> submitted = List.of(orders.split(" "));
+        assertThat(submittedOrders(tickets)).isEqualTo(submitted);
+        assertThat(batch(tickets).unhandledLines()).isEqualTo(4 - submitted.size());
+    }
+
+    @Test
+    void unconfirmed_lines_can_be_checked_again_and_confirmed() {
+        long tickets = uploadWithWarnings();
+        bob.open("/desk/batch/approve?id=" + tickets + "&confirm=REPEATS_LINE").send("/desk/batch/approve");
+        submitLines();
+        assertThat(ann.open("/desk").text()).contains(payment + ".csv has left lines unpaid Lines not paid: 2");
+        assertThat(ann.open("/desk/batch/lines?verdict=REFUSED&id=" + tickets).text())
+                .contains("without confirming this line’s warnings", "The file shows a refund or chargeback");
+
+        DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
+        long again = Long.parseLong(filling.select("a[href*=still]").attr("href").replaceAll("\\D", ""));
+        check(again);
+
+        assertThat(orders(ann.open("/desk/batch/lines?id=" + again))).containsExactly("#1003", "#1004");
+        String ticked = bob.open("/desk/batch?id=" + again).select("input[type=checkbox]").stream()
+                .map(box -> "&confirm=" + box.val())
+                .collect(Collectors.joining());
+        bob.open("/desk/batch/approve?id=" + again + ticked).send("/desk/batch/approve");
+        submitLines();
+        assertThat(submittedOrders(again)).containsExactly("1003", "1004");
         assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv");
     }
 
     @Test
-    void the_preview_shows_both_sums_and_only_a_confirmation_approves_the_lines_that_look_repeated() {
-        long tickets = upload("tickets", List.of(ticket("a-"), ticket("b-"), ticket("c-")));
-        check();
-        DeskClient.Page preview = bob.open("/desk/batch?id=" + tickets);
-        assertThat(preview.text())
-                .contains(
-                        "3 refunds for €60.00",
-                        "Payments 1",
-                        "2 lines have the payment and amount of an earlier line",
-                        "Needs a confirmation An earlier line has",
-                        "Approve and send €20.00, without those 2 lines",
-                        "Approve and send €60.00, with those 2 lines");
+    void lists_show_the_order_and_customer_instead_of_an_exports_key() {
+        long tickets = uploadExport(List.of(ticket(1001, 1_000, false)));
 
-        assertThat(preview.send("/desk/batch/approve", "payRepeats", "true").text())
-                .contains("The batch was not approved");
-        assertThat(preview.send("/desk/batch/approve").text())
-                .contains("€20.00")
-                .doesNotContain("€60.00");
+        DeskClient.Page list = ann.open("/desk/batch/lines?id=" + tickets);
+
+        assertThat(list.text()).contains("#1001 <b>1001@example.com").doesNotContain(key(1001));
+        assertThat(list.select("td a").eachAttr("href")).containsOnly("/desk/batch/line?id=" + tickets + "&line=1");
     }
 
-    private BatchLine ticket(String prefix) {
-        var request =
-                new BatchLine.Request(new OperationKey(prefix + payment), payment, 2_000L, "EUR", null, null, Map.of());
-        return new BatchLine.Parsed(2, List.of(payment), request);
+    @Test
+    void pause_and_cancel_dialogs_count_the_open_refunds() {
+        long tickets = startTwelveTickets();
+
+        DeskClient.Page pause = bob.open("/desk/batch/pause?id=" + tickets);
+        assertThat(pause.text()).contains("Can still be paid 10 refunds are open", "Will wait 2 lines");
+        assertThat(pause.send("/desk/batch/pause").text())
+                .contains("Paused by bob", "10 refunds are open and can still be paid");
+        assertThat(bob.open("/desk/batch/cancel?id=" + tickets).text())
+                .contains("Can still be paid 10 refunds are open", "Will not be paid 2 lines");
+    }
+
+    @Test
+    void withdrawn_lines_are_counted_and_listed() {
+        long tickets = startTwelveTickets();
+        var withdrawals = new Withdrawals(store.transactions);
+        int submittedLine = 2;
+        int waitingLine = 12;
+        withdrawals.withdrawLine(tickets, submittedLine, "ann", "voucher");
+        withdrawals.withdrawLine(tickets, waitingLine, "ann", "voucher");
+
+        DeskClient.Page progress = ann.open("/desk/batch?id=" + tickets);
+        assertThat(progress.text()).contains("0 of 10 refunds paid", "Withdrawn 2");
+        DeskClient.Page list = ann.open(progress.select("#withdrawn").attr("href"));
+        assertThat(orders(list)).containsExactly("#1002", "#1012");
+        assertThat(list.select("td .badge").eachText()).containsOnly("Withdrawn");
+    }
+
+    @Test
+    void preview_leaves_out_withdrawn_lines() {
+        long tickets = uploadWithWarnings();
+        new Withdrawals(store.transactions).withdrawLine(tickets, 4, "ann", "voucher");
+
+        assertThat(bob.open("/desk/batch?id=" + tickets).text())
+                .contains("Up to 3 refunds for €30.00", "Withdrawn 1", "refund or chargeback 1 line, €10.00");
+    }
+
+    /** Order 1002 repeats the first line, 1004 is refunded in the file, and 1003 has both warnings. */
+    private long uploadWithWarnings() {
+        return uploadExport(List.of(
+                ticket(1001, 1_000, false),
+                ticket(1002, 1_000, false),
+                ticket(1003, 1_000, true),
+                ticket(1004, 700, true)));
+    }
+
+    /** Nothing sends refunds here, so the first ten stay open and the other two lines wait. */
+    private long startTwelveTickets() {
+        long tickets = uploadExport(IntStream.rangeClosed(1, 12)
+                .mapToObj(line -> ticket(1000 + line, line, false))
+                .toList());
+        bob.open("/desk/batch?id=" + tickets).send("/desk/batch/approve");
+        submitLines();
+        return tickets;
+    }
+
+    private BatchLine ticket(int order, long minor, boolean showsRefund) {
+        var facts = new BatchLine.ExportFacts(false, null, showsRefund);
+        var request = new BatchLine.Request(
+                new OperationKey(key(order)), payment, minor, "EUR", null, null, Map.of(), Map.of(), facts);
+        return new BatchLine.Parsed(order, List.of("" + order, "#" + order, "<b>" + order + "@example.com"), request);
+    }
+
+    private String key(int order) {
+        return payment + ":" + order;
+    }
+
+    private long uploadExport(List<BatchLine> lines) {
+        List<String> header = List.of("export.line", BatchLine.ORDER_NUMBER_COLUMN, BatchLine.CUSTOMER_COLUMN);
+        var file = new BatchUploads.FileInfo(StoreFixture.SHOP, "ann", payment + ".csv", header, ",");
+        long export = new BatchUploads(store.transactions)
+                .upload(file, lines.iterator(), Sha256.hex("export of " + payment))
+                .batch()
+                .id();
+        check(export);
+        return export;
+    }
+
+    private static List<String> orders(DeskClient.Page list) {
+        return list.select("td:nth-child(2)").eachText();
+    }
+
+    private List<String> submittedOrders(long batch) {
+        return store.transactions.read(sql -> sql.selectFrom(REFUND_JOBS)
+                .where(REFUND_JOBS.BATCH_ID.eq(batch))
+                .orderBy(REFUND_JOBS.OPERATION_KEY)
+                .fetch(refund -> refund.getOperationKey().substring(payment.length() + 1)));
+    }
+
+    private void submitLines() {
+        BatchRunner runner = runner();
+        for (int steps = 0; runner.advanceStartedBatches(); steps++) {
+            assertThat(steps).isLessThan(100);
+        }
+        runner.countUnpaidLines();
     }
 
     private long upload() {
@@ -262,7 +410,11 @@ class BatchPagesTest {
     }
 
     private void check() {
-        while (batch().state() == BatchState.CHECKING) {
+        check(id);
+    }
+
+    private void check(long batch) {
+        while (batch(batch).state() == BatchState.CHECKING) {
             assertThat(runner().checkUploadedBatches()).isTrue();
         }
     }
@@ -281,7 +433,11 @@ class BatchPagesTest {
     }
 
     private Batch batch() {
-        return new Batches(store.transactions, StoreFixture.STAFF).find(id).orElseThrow();
+        return batch(id);
+    }
+
+    private Batch batch(long batch) {
+        return new Batches(store.transactions, StoreFixture.STAFF).find(batch).orElseThrow();
     }
 
     private void set(String columns) {

@@ -76,7 +76,7 @@ class DeskBatchIT {
             awaitText(upload(ann, file.getBytes(UTF_8)), "81 refunds for €7,200.00");
             assertThat(ann.assertAccessible().text())
                     .contains(
-                            "1 line may pay a customer a second time",
+                            "1 line for €40.00 may not be owed",
                             "3 lines are refused",
                             "counting the lines above",
                             "festival-typo fair-77 12,50 Refused No such payment is known",
@@ -91,10 +91,11 @@ class DeskBatchIT {
             bob.open("/desk")
                     .follow("Batch summer-festival.csv waits for approval")
                     .picture("batch-preview");
-            bob.page.evaluate("document.querySelector('#meant').required = false");
-            assertThat(bob.press("Approve and send €7,200.00, with that line").text())
-                    .contains("The batch was not approved");
-            bob.toggle("I have checked").press("Approve and send €7,200.00, with that line");
+            assertThat(bob.press("Review the total").text())
+                    .contains("80 refunds for €7,160.00", "1 line for €40.00, which goes to the inbox");
+            ann.open(pathOf(bob)).assertAccessible();
+            bob.follow("Back to the batch").toggle("The customer may already have this money");
+            bob.press("Review the total").press("Approve and send €7,200.00");
 
             // Her page follows by itself.
             awaitText(ann.open(page), "Our balance at Stripe is too low");
@@ -219,10 +220,12 @@ class DeskBatchIT {
             assertThat(bob.press("核准並送出 NT$7,500").assertAccessible().text())
                     .contains("Stripe 已暫停送出")
                     .doesNotContain("預計");
-            assertThat(bob.press("暫停").text()).contains("暫停了這個批次");
+            tickets.forEach(key -> scene.shop.await("a refund", key, () -> scene.shop.storedRefunds(key) == 1));
+            assertThat(bob.follow("暫停").assertAccessible().text()).contains("有 5 筆退款尚未結案");
+            assertThat(bob.press("確定暫停批次").text()).contains("暫停了這個批次", "仍可能支付");
             assertThat(bob.press("恢復送出").text()).contains("支付中");
             bob.follow("所有列").assertAccessible().follow("回到批次");
-            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("目前已退款的 0 筆", "最多 5 筆");
+            assertThat(bob.follow("取消批次").assertAccessible().text()).contains("有 5 筆退款尚未結案", "尚未提交的 0 列");
             bob.type("原因", "改為延期").press("確定取消批次");
             scene.shop.allowSendsTo("stripe", true);
 

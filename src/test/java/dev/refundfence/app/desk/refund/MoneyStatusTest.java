@@ -100,9 +100,9 @@ class MoneyStatusTest {
     }
 
     @Test
-    void no_send_is_promised_while_the_batch_is_stopped() {
+    void open_refund_is_stopped_by_a_batch_cancel_but_not_by_a_pause() {
         assertThat(ready().with(it -> it.batchState = BatchState.PAUSED).status())
-                .isEqualTo(MoneyStatus.PAUSED);
+                .isEqualTo(MoneyStatus.SCHEDULED);
         assertThat(ready().with(it -> it.batchState = BatchState.CANCELLED).status())
                 .isEqualTo(MoneyStatus.CANCELLING);
     }
