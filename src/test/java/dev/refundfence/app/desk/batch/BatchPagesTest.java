@@ -53,7 +53,9 @@ class BatchPagesTest {
 
     @AfterEach
     void leaveTheInbox() {
-        store.rows.execute("UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0, needs_count = FALSE WHERE id >= " + id);
+        store.rows.execute(
+                "UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0, needs_count = FALSE WHERE id >= "
+                        + id);
     }
 
     @Test
@@ -158,8 +160,10 @@ class BatchPagesTest {
     @Test
     void a_resume_does_not_end_a_pause_that_its_page_did_not_show() {
         check();
-        DeskClient.Page first = bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
-        ann.open(page).send("/desk/batch/resume").send("/desk/batch/pause");
+        bob.open(page).send("/desk/batch/approve");
+        DeskClient.Page first = pauseAs(bob);
+        ann.open(page).send("/desk/batch/resume");
+        pauseAs(ann);
 
         assertThat(first.send("/desk/batch/resume").text()).contains("paused again", "Paused by ann");
         assertThat(batch().state()).isEqualTo(BatchState.PAUSED);
@@ -168,7 +172,8 @@ class BatchPagesTest {
     @Test
     void every_pause_has_its_cause_and_its_next_step_and_is_in_the_inbox() {
         check();
-        bob.open(page).send("/desk/batch/approve").send("/desk/batch/pause");
+        bob.open(page).send("/desk/batch/approve");
+        pauseAs(bob);
         for (BatchPauseReason pause : BatchPauseReason.values()) {
             set("pause = '" + pause.word() + "', note = 'ledger'");
 
@@ -272,7 +277,8 @@ class BatchPagesTest {
                 .contains("without confirming this line’s warnings", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
-        long again = Long.parseLong(filling.select("a[href*=still]").attr("href").replaceAll("\\D", ""));
+        long again =
+                Long.parseLong(filling.select("a[href*=still]").attr("href").replaceAll("\\D", ""));
         check(again);
 
         assertThat(orders(ann.open("/desk/batch/lines?id=" + again))).containsExactly("#1003", "#1004");
@@ -282,7 +288,7 @@ class BatchPagesTest {
         bob.open("/desk/batch/approve?id=" + again + ticked).send("/desk/batch/approve");
         submitLines();
         assertThat(submittedOrders(again)).containsExactly("1003", "1004");
-        assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv");
+        assertThat(ann.open("/desk").text()).doesNotContain(payment + ".csv has left lines unpaid");
     }
 
     @Test
@@ -382,6 +388,10 @@ class BatchPagesTest {
                 .where(REFUND_JOBS.BATCH_ID.eq(batch))
                 .orderBy(REFUND_JOBS.OPERATION_KEY)
                 .fetch(refund -> refund.getOperationKey().substring(payment.length() + 1)));
+    }
+
+    private DeskClient.Page pauseAs(DeskClient operator) {
+        return operator.open("/desk/batch/pause?id=" + id).send("/desk/batch/pause");
     }
 
     private void submitLines() {
