@@ -46,7 +46,6 @@ public record RefundHistory(RefundJobsRecord row, Instant now, Pauses pauses, Li
      */
     record Pauses(
             @Nullable String providerPauseReason,
-
             @Nullable Instant changedAt,
             @Nullable Instant lastDataLossAt) {}
 

@@ -92,7 +92,6 @@ public record UnclaimedRefund(LockedRefund refund, String actor, String reason) 
     /** Closes the refund as unpaid. A refund that had succeeded loses its booking. */
     public void confirmNothingMoved() {
         RefundJobsRecord row = refund.row;
-
         if (row.getMovedMinor() != null) {
             Outflows.clearPayoutMarkOfRefund(refund.sql, row);
             row.setProviderRefundId(null);

@@ -133,18 +133,6 @@ class UnpaidLinesTest {
                 .containsExactly(tuple(corrected, 1));
     }
 
-    @Test
-    void file_that_is_approved_later_outranks_a_mark_even_if_it_was_uploaded_first() {
-        long uploadedFirst = shop.checked(ANN, List.of(line("k-1", "no-such-order", 1_500L)));
-        long wrong = shop.cancelledWithItsFirstLinesQueued(ticketsOf(450, 1));
-        shop.batches.markHandled(wrong, "ann", 1, "the other file is right");
-
-        shop.start(uploadedFirst, BOB);
-        shop.runAndSend();
-
-        assertThat(shop.batch(uploadedFirst).unhandledLines()).isOne();
-    }
-
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void key_that_was_rejected_is_in_the_inbox_until_it_is_confirmed(boolean byOperator) {

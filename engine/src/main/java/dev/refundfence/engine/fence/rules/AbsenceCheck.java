@@ -18,21 +18,15 @@ final class AbsenceCheck {
     private final List<Instant> notFoundAt;
 
     AbsenceCheck(RefundFacts facts, ProviderContract contract) {
-        this(facts, contract, facts.sendsVisibleFrom(contract), Instant.EPOCH);
+        this(facts, contract, Instant.EPOCH);
     }
 
-    private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant visibleFrom, Instant countedFrom) {
+    private AbsenceCheck(RefundFacts facts, ProviderContract contract, Instant countedFrom) {
         this.lookUpGuarantees = contract.lookup();
-        this.visibleFrom = visibleFrom;
+        this.visibleFrom = facts.sendsVisibleFrom(contract);
         this.notFoundAt = facts.notFoundLookUpStartsAfter(visibleFrom).stream()
                 .filter(begun -> !begun.isBefore(countedFrom))
                 .toList();
-    }
-
-    /** Counts only the look-ups that would also show a send that took as long to arrive as a send can. A send must have begun. */
-    static AbsenceCheck afterLatestArrival(RefundFacts facts, ProviderContract contract) {
-        Instant visibleFrom = facts.lastSendBegunAt().orElseThrow().plus(contract.sendVisibleWithin());
-        return new AbsenceCheck(facts, contract, visibleFrom, Instant.EPOCH);
     }
 
     /** Whether a refund that the provider had accepted is gone. Only the look-ups since the provider last showed it count. */
@@ -42,7 +36,6 @@ final class AbsenceCheck {
                 && new AbsenceCheck(
                                 facts,
                                 contract,
-                                facts.sendsVisibleFrom(contract),
                                 sinceShown.getFirst().begunAt())
                         .hasEnoughNotFounds();
     }

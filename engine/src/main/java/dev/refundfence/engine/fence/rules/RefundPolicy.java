@@ -89,7 +89,6 @@ public final class RefundPolicy {
     }
 
     private Decision decideOnOutcome(ProviderOutcome outcome) {
-
         return switch (outcome) {
             // A success that matches the request is final, even if other sends are still unanswered.
             case Succeeded succeeded -> new Complete(succeeded.providerRefundId());
