@@ -41,7 +41,8 @@ final class BatchFileParser implements Iterator<BatchLine> {
             "refund_currency",
             "provider_refund_id",
             "code",
-            "detail");
+            "detail",
+            "warnings");
 
     private static final List<String> ID_COLUMNS = List.of("operation_key", "payment_id", "provider_payment_id");
     private static final String METADATA_PREFIX = "metadata.";

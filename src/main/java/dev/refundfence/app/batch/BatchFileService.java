@@ -225,7 +225,8 @@ public final class BatchFileService {
                     amount == null ? null : amount.currency(),
                     line.providerRefundId(),
                     line.code(),
-                    line.message()));
+                    line.message(),
+                    String.join(",", WarningNames.of(line.warnings()))));
             csv.row(cells.toArray());
         });
         csv.flush();

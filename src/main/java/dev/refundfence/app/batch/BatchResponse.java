@@ -4,13 +4,11 @@ import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.LineResult;
-import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     the batch is checked.
  * @param createdAt When it was uploaded.
  * @param startedAt When it was started.
- * @param endedAt When its last line got an outcome. A cancelled batch ends when the refunds that were already sent have
- *     ended.
+ * @param endedAt When its last line got an outcome. A cancelled batch ends when it has no open refund.
  * @param preview What the batch will pay. It is present once all lines are checked, but not in the list of batches.
  * @param progress How many lines have each outcome so far. It is left out in the list of batches.
  */
@@ -126,7 +123,7 @@ public record BatchResponse(
     public record WarnedLines(List<String> warnings, int lines, long amountMinor) {
 
         static WarnedLines of(BatchReports.WarnedLines group) {
-            return new WarnedLines(words(group.warnings()), group.lines(), group.minor());
+            return new WarnedLines(WarningNames.of(group.warnings()), group.lines(), group.minor());
         }
     }
 
@@ -174,8 +171,11 @@ public record BatchResponse(
      * A checked line of a batch.
      *
      * @param line Its number as a spreadsheet shows it; the header is line 1.
-     * @param operationKey The line's idempotency key, if that is valid.
+     * @param operationKey The key of the line's refund, if the line has a valid one. Cancel this key to withdraw the line. It is a
+     *     successor, such as {@code ticket-7:again}, if the file's key was used up.
      * @param paymentId The id under which its payment is registered, or will be.
+     * @param orderNumber The order number in the file, if it has one.
+     * @param customer The customer's name or email address in the file, if the upload has kept it.
      * @param amountMinor The refund's amount in minor units, as a number even if the file says {@code all}.
      * @param currency The amount's currency.
      * @param verdict The result of validating the line before the batch starts, such as {@code ready} or {@code refused}.
@@ -188,6 +188,8 @@ public record BatchResponse(
             long line,
             @Nullable String operationKey,
             @Nullable String paymentId,
+            @Nullable String orderNumber,
+            @Nullable String customer,
             @Nullable Long amountMinor,
             @Nullable String currency,
             String verdict,
@@ -200,10 +202,12 @@ public record BatchResponse(
                     line.number(),
                     line.key(),
                     line.paymentId(),
+                    line.orderNumber(),
+                    line.customer(),
                     line.amount() == null ? null : line.amount().minor(),
                     line.amount() == null ? null : line.amount().currency(),
                     line.verdict().word(),
-                    words(line.warnings()),
+                    WarningNames.of(line.warnings()),
                     line.outcome().word(),
                     line.code(),
                     line.message());
@@ -229,10 +233,6 @@ public record BatchResponse(
                 batch.endedAt(),
                 preview,
                 progress);
-    }
-
-    private static List<String> words(Set<LineWarning> warnings) {
-        return warnings.stream().sorted().map(LineWarning::word).toList();
     }
 
     private static Map<String, Integer> countsByName(Map<? extends LowerCaseEnum, Integer> counts) {

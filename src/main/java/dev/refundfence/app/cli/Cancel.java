@@ -15,7 +15,10 @@ import tools.jackson.databind.JsonNode;
         name = "cancel",
         mixinStandardHelpOptions = true,
         description =
-                "Cancels a refund that cannot have been paid. If its request has not arrived yet, it is cancelled when it does.")
+                {
+            "Cancels a refund that cannot have been paid, or withdraws a line of a batch.",
+            "If the refund's request has not arrived yet, it is cancelled when it does."
+        })
 final class Cancel extends PrintingCommand {
 
     @Parameters(paramLabel = "KEY", description = "The refund's operation key.")
@@ -33,10 +36,10 @@ final class Cancel extends PrintingCommand {
                 ? ApiClient.forCaller().post("/refunds/" + encode(key) + "/cancel", null)
                 : ApiClient.forOperator().post("/refunds/" + encode(caller) + "/" + encode(key) + "/cancel", Map.of());
         return print(response, () -> {
-            if (response.has("refund")) {
+            if (response.hasNonNull("refund")) {
                 TextTables.printFields(out(), response.get("refund"));
             } else {
-                out().println("No refund has the key " + key + " yet. If its request arrives, it is cancelled.");
+                out().println("No refund has the key " + key + " yet. No request and no line of a batch can pay it now.");
             }
         });
     }

@@ -2,11 +2,13 @@ package dev.refundfence.app.cli;
 
 import static dev.refundfence.app.cli.ApiClient.encode;
 
+import dev.refundfence.app.batch.WarningNames;
 import dev.refundfence.app.text.TextTables;
 import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
+import dev.refundfence.engine.batch.LineWarning;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,11 +19,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 import picocli.CommandLine.Command;
@@ -47,7 +52,7 @@ import tools.jackson.databind.JsonNode;
             "",
             "The file is CSV or Excel: an export with --map, or the columns operation_key,payment_id,amount,currency.",
             "See docs/how-to/submit-files.md.",
-            "Exit status: 0 every line is paid; 1 the batch has ended with unpaid lines, or the login is refused;",
+            "Exit status: 0 every line is paid or withdrawn; 1 the batch has ended with unpaid lines, or the login is refused;",
             "2 the file is refused, and nothing was stored; 3 no answer; 4 the batch waits for a person.",
             "After 3 or 4, run the same command again."
         })
@@ -68,11 +73,13 @@ final class Submit implements Callable<Integer> {
             description = "Start without asking. Without it and without a terminal, only the preview is shown.")
     private boolean yes;
 
-    @Option(names = "--pay-repeats", description = "Pay the lines that look repeated too.")
-    private boolean payLikelyDuplicates;
-
-    @Option(names = "--skip-repeats", description = "With --yes, start without the lines that look repeated.")
-    private boolean skipLikelyDuplicates;
+    @Option(
+            names = "--confirm",
+            paramLabel = "KIND",
+            split = ",",
+            description = "The kinds of warning that you confirm, or none. Required if a line has a warning."
+                    + " A line is paid only if all of its warnings are confirmed.")
+    private @Nullable List<String> confirm;
 
     @Option(
             names = "--check-again",
@@ -94,9 +101,7 @@ final class Submit implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        if (payLikelyDuplicates && skipLikelyDuplicates) {
-            throw new IllegalArgumentException("give either --pay-repeats or --skip-repeats");
-        }
+        Set<LineWarning> confirmed = parseConfirm();
         InputFile input = InputFile.of(file);
         ApiClient api = ApiClient.forCaller();
         Reply uploaded = upload(api, input);
@@ -108,26 +113,26 @@ final class Submit implements Callable<Integer> {
             String path = "/batches/" + batch.path("id") + "/check-again";
             batch = awaitCheck(api, api.requireSuccess(throwIfTemporaryError(api.send(HttpMethod.POST, path, null))));
         } else if (!isNew && !checkAgain && countWithOutcome(batch, "refused") > 0) {
-            print("its refusals are those of that upload; if their cause is mended, add --check-again");
+            print("its refusals are those of that upload; if their cause is fixed, add --check-again");
         }
         if (batch.hasNonNull("source_id")) {
             print("batch " + batch.path("id") + " has the unpaid lines of batch " + batch.path("source_id"));
         }
 
         if (hasState(batch, "checked")) {
-            printPreview(api, batch);
-            boolean mayStart = !batch.path("needs_approval").asBoolean();
-            if (mayStart && confirmByOptionOrPrompt(batch)) {
-                batch = start(api, batch);
-            } else if (!mayStart && batch.at("/preview/totals").isEmpty()) {
-                print("the batch has nothing to pay, and so nothing to approve");
-                return reportUnpaidLines(batch, saveResult(api, batch));
+            printPreview(api, batch, confirmed);
+            if (batch.path("needs_approval").asBoolean()) {
+                if (batch.at("/preview/totals").isEmpty()) {
+                    print("the batch has nothing to pay, and so nothing to approve");
+                    return reportUnpaidLines(batch, saveResult(api, batch));
+                }
+                print(approvalNeededText(batch));
+            } else if (confirm == null && hasWarnings(batch)) {
+                print(confirmationNeededText(batch));
+            } else if (yes || promptForYes()) {
+                batch = start(api, batch, confirmed);
             } else {
-                print(
-                        mayStart
-                                ? "nothing was paid; to start the batch, run this again with --yes"
-                                        + (hasLikelyDuplicates(batch) ? " and --pay-repeats or --skip-repeats" : "")
-                                : approvalNeededText(batch));
+                print("nothing was paid; to start the batch, run this again with --yes");
             }
         }
         batch = pollWhile(
@@ -139,6 +144,17 @@ final class Submit implements Callable<Integer> {
         return reportAndSaveResult(api, batch);
     }
 
+    private Set<LineWarning> parseConfirm() {
+        if (confirm == null || confirm.equals(List.of("none"))) {
+            return Set.of();
+        }
+        try {
+            return WarningNames.parse(confirm);
+        } catch (IllegalArgumentException unknown) {
+            throw new IllegalArgumentException("--confirm " + unknown.getMessage() + ", or none on its own", unknown);
+        }
+    }
+
     private static JsonNode awaitCheck(ApiClient api, JsonNode batch) throws InterruptedException {
         return pollWhile(
                 api,
@@ -148,10 +164,7 @@ final class Submit implements Callable<Integer> {
                 now -> now.path("checked_lines").asLong());
     }
 
-    /**
-     * False for what an earlier run with {@code --check-again} has made, so that a repeated run does not replace the waiting preview. The
-     * file of an ended batch gives a new preview, which refuses the keys that have ended unpaid. Only checking that again gives successor keys.
-     */
+    /** False for the batch that an earlier run with {@code --check-again} has made, so that a repeated run keeps its preview. */
     private static boolean needsCheckAgain(JsonNode batch) {
         if (batch.hasNonNull("source_id") && !batch.hasNonNull("ended_at")) {
             return false;
@@ -229,22 +242,17 @@ final class Submit implements Callable<Integer> {
                 && !hasOnlyDecisionsLeft;
     }
 
-    private void printPreview(ApiClient api, JsonNode batch) {
+    private void printPreview(ApiClient api, JsonNode batch, Set<LineWarning> confirmed) {
         JsonNode preview = batch.path("preview");
         print(formatCounts(preview.path("verdicts")));
         for (JsonNode total : preview.path("totals")) {
-            print("to pay at " + total.path("provider").asString() + ": "
-                    + new Money(
-                            total.path("amount_minor").asLong(),
-                            total.path("currency").asString())
-                    + " in " + total.path("lines") + " refunds of " + total.path("payments") + " payments"
+            print("to pay at " + total.path("provider").asString() + ": " + formatSum(total, List.of(total))
+                    + " of " + total.path("payments") + " payments"
                     + (total.path("balance_covers").asBoolean(true) ? "" : "; the balance there does not cover this"));
-            if (total.path("repeated_lines").asLong() > 0) {
-                var repeated = new Money(
-                        total.path("repeated_minor").asLong(),
-                        total.path("currency").asString());
-                print("  of that, " + repeated + " in " + total.path("repeated_lines") + " refunds look repeated, and "
-                        + (payLikelyDuplicates ? "WILL BE PAID" : "are not paid without --pay-repeats"));
+            printWarnings(total);
+            List<JsonNode> unconfirmed = groupsWith(total, warning -> !confirmed.contains(warning));
+            if (confirm != null && !batch.path("needs_approval").asBoolean() && !unconfirmed.isEmpty()) {
+                print("  not confirmed, and will not be paid: " + formatSum(total, unconfirmed));
             }
         }
         preview.path("daily_limit_left_minor").forEachEntry((currency, left) -> {
@@ -267,7 +275,36 @@ final class Submit implements Callable<Integer> {
                 api, batch, "left_out", "lines left out for their status; --map statuses=... chooses others");
         printLinesWithVerdict(api, batch, "already_refunded", "lines whose whole payment is refunded already");
         printLinesWithVerdict(api, batch, "refused", "refused lines, which will not be paid");
-        printLinesWithVerdict(api, batch, "looks_repeated", "lines that look repeated");
+        printLinesWithVerdict(api, batch, "withdrawn", "withdrawn lines, whose keys were cancelled");
+        printLinesWithVerdict(api, batch, "needs_confirmation", "lines with warnings");
+    }
+
+    private void printWarnings(JsonNode total) {
+        for (LineWarning warning : LineWarning.values()) {
+            List<JsonNode> groups = groupsWith(total, warning::equals);
+            if (!groups.isEmpty()) {
+                print("  warning " + warning.word() + ", " + formatSum(total, groups) + ": " + warning.message());
+            }
+        }
+    }
+
+    /** The entries of a total's {@code warnings} that have a matching warning. Each entry counts the lines with one combination. */
+    private static List<JsonNode> groupsWith(JsonNode total, Predicate<LineWarning> matches) {
+        return total.path("warnings")
+                .valueStream()
+                .filter(group -> WarningNames.parse(warningNames(group)).stream().anyMatch(matches))
+                .toList();
+    }
+
+    private static List<String> warningNames(JsonNode lineOrGroup) {
+        return lineOrGroup.path("warnings").valueStream().map(JsonNode::asString).toList();
+    }
+
+    /** Adds up these parts of a total, as in {@code 40.00 EUR in 2 refunds}. */
+    private static String formatSum(JsonNode total, List<JsonNode> parts) {
+        long minor = parts.stream().mapToLong(part -> part.path("amount_minor").asLong()).sum();
+        long lines = parts.stream().mapToLong(part -> part.path("lines").asLong()).sum();
+        return new Money(minor, total.path("currency").asString()) + " in " + lines + (lines == 1 ? " refund" : " refunds");
     }
 
     private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
@@ -279,24 +316,33 @@ final class Submit implements Callable<Integer> {
         for (JsonNode line : api.get(
                         "/batches/" + batch.path("id") + "/lines?verdict=" + verdict + "&limit=" + MAX_PREVIEW_LINES)
                 .path("items")) {
-            print(("  line " + line.path("line") + " "
-                            + line.path("operation_key").asString("-") + " "
-                            + line.path("code").asString("") + " "
-                            + line.path("detail").asString(""))
-                    .stripTrailing());
+            print(Stream.of(
+                            line.path("operation_key").asString("-"),
+                            line.hasNonNull("order_number") ? "(order " + line.path("order_number").asString() + ")" : "",
+                            line.path("code").asString(""),
+                            String.join(",", warningNames(line)),
+                            line.path("detail").asString(""))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(" ", "  line " + line.path("line") + " ", "")));
         }
     }
 
-    private static boolean hasLikelyDuplicates(JsonNode batch) {
-        return batch.at("/preview/verdicts/looks_repeated").asLong() > 0;
+    private static boolean hasWarnings(JsonNode batch) {
+        return batch.at("/preview/verdicts/needs_confirmation").asLong() > 0;
     }
 
-    // If lines look like repeats of other refunds (same payment and amount), --yes also needs a choice. Nobody
-    // reads the preview when a script runs, and such lines suggest that the whole file was exported again under new
-    // idempotency keys.
-    private boolean confirmByOptionOrPrompt(JsonNode batch) throws IOException {
-        if (yes || !Ansi.AUTO.enabled() || file.equals("-")) {
-            return yes && (payLikelyDuplicates || skipLikelyDuplicates || !hasLikelyDuplicates(batch));
+    // There is no default, because nobody reads the preview when a script runs. Warnings can mean that the whole file
+    // was exported again with new keys.
+    private static String confirmationNeededText(JsonNode batch) {
+        return "nothing was paid, because lines have warnings; run this again with --confirm=KIND,... to pay the lines"
+                + " with those warnings too, or with --confirm=none to start without these "
+                + batch.at("/preview/verdicts/needs_confirmation") + " lines";
+    }
+
+    /** False without a terminal. */
+    private boolean promptForYes() throws IOException {
+        if (!Ansi.AUTO.enabled() || file.equals("-")) {
+            return false;
         }
         print("Type yes to pay this:");
         return "yes"
@@ -304,15 +350,16 @@ final class Submit implements Callable<Integer> {
                         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine());
     }
 
-    private JsonNode start(ApiClient api, JsonNode batch) {
+    private static JsonNode start(ApiClient api, JsonNode batch, Set<LineWarning> confirmed) {
         Map<String, Object> body =
-                Map.of("digest", batch.path("digest").asString(), "pay_repeats", payLikelyDuplicates);
+                Map.of("digest", batch.path("digest").asString(), "confirm", WarningNames.of(confirmed));
         Reply reply = throwIfTemporaryError(api.send(HttpMethod.POST, "/batches/" + batch.path("id") + "/start", body));
         return api.requireSuccess(reply);
     }
 
     private static String approvalNeededText(JsonNode batch) {
-        return "nothing was paid yet; an approver must approve batch " + batch.path("id") + " at the desk";
+        return "nothing was paid yet; an approver must approve batch " + batch.path("id") + " at the desk"
+                + (hasWarnings(batch) ? ", and chooses there which warnings to confirm" : "");
     }
 
     private int reportAndSaveResult(ApiClient api, JsonNode batch) throws IOException {
@@ -324,6 +371,9 @@ final class Submit implements Callable<Integer> {
                                         .strip() + ")"
                         : "")
                 + ": " + formatCounts(batch.at("/progress/outcomes")));
+        if (batch.at("/progress/open_refunds").asLong() > 0) {
+            print("open refunds, which can still be paid: " + batch.at("/progress/open_refunds"));
+        }
         if (countWithOutcome(batch, "needs_person") > 0) {
             print("an operator must decide: " + formatCounts(batch.at("/progress/needs_person")));
         }
@@ -336,18 +386,21 @@ final class Submit implements Callable<Integer> {
 
     private int reportUnpaidLines(JsonNode batch, Path result) throws IOException {
         if (batch.path("lines").asLong() == 0) {
-            print("no line is left to check again; a line that was cancelled on its own is not offered again");
+            print("no line is left to check again; a withdrawn line is never offered again");
             return ExitStatus.SUCCESS;
         }
 
         long unpaid = countUnpaidLines(result);
         long leftOut = batch.at("/preview/verdicts/left_out").asLong();
-        if (unpaid == 0 && leftOut > 0) {
-            print("lines left out for their status: " + leftOut + "; every other line is paid");
-            return leftOut == batch.path("lines").asLong() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
+        long withdrawn = countWithOutcome(batch, "withdrawn");
+        if (unpaid > 0) {
+            print("lines not paid: " + unpaid + "; the result says why");
+            return ExitStatus.FAILURE;
         }
-        print(unpaid == 0 ? "every line is paid" : "lines not paid: " + unpaid + "; the result says why");
-        return unpaid == 0 ? ExitStatus.SUCCESS : ExitStatus.FAILURE;
+        print((withdrawn > 0 ? "lines withdrawn: " + withdrawn + "; " : "")
+                + (leftOut > 0 ? "lines left out for their status: " + leftOut + "; " : "")
+                + (withdrawn + leftOut > 0 ? "every other line is paid" : "every line is paid"));
+        return leftOut == batch.path("lines").asLong() ? ExitStatus.FAILURE : ExitStatus.SUCCESS;
     }
 
     private Path saveResult(ApiClient api, JsonNode batch) throws IOException {
@@ -383,9 +436,10 @@ final class Submit implements Callable<Integer> {
             int outcome = csv.header().indexOf("outcome");
             long lines = 0;
             for (CsvRow row = csv.next(); row != null; row = csv.next()) {
-                boolean isNotOwed =
-                        row.cell(outcome).equals("skipped") && row.cell(state).isEmpty();
-                lines += isNotOwed || row.cell(state).equals("succeeded") ? 0 : 1;
+                boolean isNotOwed = row.cell(outcome).equals("withdrawn")
+                        || (row.cell(outcome).equals("skipped") && row.cell(state).isEmpty());
+                boolean isPaid = List.of("succeeded", "paid_another_way").contains(row.cell(state));
+                lines += isNotOwed || isPaid ? 0 : 1;
             }
             return lines;
         }

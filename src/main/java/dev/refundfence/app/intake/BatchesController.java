@@ -6,12 +6,15 @@ import dev.refundfence.app.batch.BatchResponse;
 import dev.refundfence.app.batch.BatchResponse.BatchPage;
 import dev.refundfence.app.batch.BatchResponse.LinePage;
 import dev.refundfence.app.batch.ExportMapping;
+import dev.refundfence.app.batch.WarningNames;
 import dev.refundfence.core.Caller;
 import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.http.CsvBody;
 import dev.refundfence.http.RequestReader;
+import dev.refundfence.http.StrictJson;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -19,7 +22,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import jakarta.validation.Valid;
 import java.io.IOException;
 import java.security.Principal;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
@@ -52,7 +55,9 @@ class BatchesController {
      * @param confirm The warnings of the preview that you confirm, such as {@code may_be_paid}. A line is paid only if all of its warnings
      *     are confirmed. The other lines with warnings go to the operators' inbox.
      */
-    record StartBody(String digest, @Nullable Set<LineWarning> confirm) {}
+    record StartBody(
+            String digest,
+            @ArraySchema(schema = @Schema(implementation = LineWarning.class)) @Nullable List<@Nullable String> confirm) {}
 
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file
@@ -114,7 +119,15 @@ class BatchesController {
     @PostMapping("/{id}/start")
     @Operation(operationId = "startBatch", summary = "Start to pay a checked batch")
     BatchResponse start(Principal caller, @PathVariable String id, @RequestBody StartBody body) {
-        return api.start(toCaller(caller), id, body.digest(), Objects.requireNonNullElse(body.confirm(), Set.of()));
+        return api.start(toCaller(caller), id, body.digest(), parseConfirm(body));
+    }
+
+    private static Set<LineWarning> parseConfirm(StartBody body) {
+        try {
+            return body.confirm() == null ? Set.of() : WarningNames.parse(body.confirm());
+        } catch (IllegalArgumentException unknown) {
+            throw StrictJson.invalid("the field confirm " + unknown.getMessage());
+        }
     }
 
     /**
@@ -127,7 +140,10 @@ class BatchesController {
         return api.checkAgain(toCaller(caller), id);
     }
 
-    /** Pauses the batch: no further refund of it is sent to a provider until it is resumed. */
+    /**
+     * Pauses the batch: it submits no further line until it is resumed. The refunds that {@code progress.open_refunds} counts can still be
+     * paid.
+     */
     @PostMapping("/{id}/pause")
     @Operation(operationId = "pauseBatch", summary = "Pause a batch")
     BatchResponse pause(Principal caller, @PathVariable String id) {
@@ -141,9 +157,12 @@ class BatchesController {
         return api.resume(toCaller(caller), id);
     }
 
-    /** Cancels every line that is not yet sent to its provider. {@code progress.may_still_be_paid} counts those that were sent, and have no outcome yet. */
+    /**
+     * Stops the batch for good, and cancels its refunds that cannot have been paid. {@code progress.open_refunds} counts the others, which
+     * can still be paid. To stop one line, cancel its operation key instead.
+     */
     @PostMapping("/{id}/cancel")
-    @Operation(operationId = "cancelBatch", summary = "Cancel what is not sent yet")
+    @Operation(operationId = "cancelBatch", summary = "Cancel a batch")
     BatchResponse cancel(Principal caller, @PathVariable String id) {
         return api.cancel(toCaller(caller), id);
     }

@@ -264,17 +264,15 @@ class RefundsController {
 
     /**
      * Cancels a refund that cannot have been paid. If its request has not arrived yet, the key is cancelled in advance: that request will be
-     * answered with the state {@code cancelled}, and is never paid.
+     * answered with the state {@code cancelled}, and is never paid. If a batch lists the key, its line is withdrawn.
      */
     @PostMapping("/{operationKey}/cancel")
     @Operation(operationId = "cancelRefund", summary = "Cancel a refund that cannot have been paid")
     CancelResponse cancel(Principal caller, @PathVariable String operationKey) {
         RefundKey key = parseKey(caller.getName(), operationKey);
         return switch (withdrawals.cancel(key)) {
-            case CancelAnswer.Cancelled cancelled ->
-                new CancelResponse(operationKey, RefundState.CANCELLED.word(), loadResponse(key, false));
-            case CancelAnswer.CancelledBeforeRequest tombstone ->
-                new CancelResponse(operationKey, RefundState.CANCELLED.word(), null);
+            case CancelAnswer.Cancelled cancelled -> toCancelResponse(key);
+            case CancelAnswer.CancelledBeforeRequest tombstone -> toCancelResponse(key);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
@@ -294,14 +292,23 @@ class RefundsController {
     }
 
     /**
-     * A successful cancel. Nothing was or will be paid under this key.
+     * A successful cancel. No refund is open under this key, and none can be made.
      *
      * @param operationKey The idempotency key that is cancelled.
      * @param state Always {@code cancelled}.
-     * @param refund The cancelled refund. It is absent if no request with this key has arrived. If you expected one, check the key.
+     * @param refund The refund under this key. It is absent if no request with this key has arrived, as for a line that waits in a batch.
+     *     Its state is {@code cancelled}, unless it had ended before and the cancel has withdrawn a line that lists the key again.
      */
     record CancelResponse(
             String operationKey, String state, @Nullable RefundResponse refund) {}
+
+    private CancelResponse toCancelResponse(RefundKey key) {
+        RefundQueries.RefundWithExtras refund = refunds.find(key);
+        return new CancelResponse(
+                key.operationKey().value(),
+                RefundState.CANCELLED.word(),
+                refund == null ? null : RefundResponse.of(refund, false));
+    }
 
     private RefundResponse loadResponse(RefundKey key, boolean replayed) {
         RefundQueries.RefundWithExtras refund = Objects.requireNonNull(refunds.find(key), "refunds are never deleted");

@@ -94,10 +94,22 @@ final class BatchScene implements AutoCloseable {
         requireSuccess(() -> shop.post("/v1/batches/" + id + "/resume", null, ""));
     }
 
-    /** Cancels the batch, and returns when its last refund has ended. */
-    void cancel(long id) {
-        requireSuccess(() -> shop.post("/v1/batches/" + id + "/cancel", null, ""));
-        awaitEnd(id);
+    /** Returns how many refunds were open when the batch paused. */
+    long pause(long id) {
+        return openRefunds(requireSuccess(() -> shop.post("/v1/batches/" + id + "/pause", null, "")));
+    }
+
+    /** Returns how many refunds were still open when the request returned. */
+    long cancel(long id) {
+        return openRefunds(requireSuccess(() -> shop.post("/v1/batches/" + id + "/cancel", null, "")));
+    }
+
+    void awaitNoOpenRefund(long id) {
+        awaitZero("refunds are open", () -> countRefunds(id, "closed_at IS NULL"));
+    }
+
+    private static long openRefunds(JsonNode batch) {
+        return batch.requiredAt("/progress/open_refunds").asLong();
     }
 
     void awaitPaid(long id, long lines) {

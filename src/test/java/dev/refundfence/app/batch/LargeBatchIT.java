@@ -10,7 +10,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,9 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A file of 100,000 tickets says 4.50 for 45.00, and is cancelled after 300 refunds. The corrected file has the same keys in reverse order.
- * It is checked in full, but paying it all would take hours, so by default it is cancelled after 1,000 refunds. Seconds and memory are
- * printed, and not judged. Money is counted at a provider that ignores idempotency keys.
+ * A large file says 4.50 for 45.00. It is paused after 300 refunds, resumed, and cancelled after 300 more. The corrected file has the same
+ * keys in reverse order. It is checked in full, but paying 100,000 lines would take hours, so by default it is cancelled after 200 refunds.
+ * Seconds and memory are printed, and not asserted. Money is counted at a provider that ignores idempotency keys.
  */
 @Tag("service")
 @Tag("long")
@@ -44,10 +46,11 @@ class LargeBatchIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path folder;
 
+    private final Set<String> sentToProvider = ConcurrentHashMap.newKeySet();
     private BatchScene scene;
 
     @Test
-    void a_cancel_leaves_nearly_all_keys_to_the_corrected_file() throws Exception {
+    void wrong_file_is_paused_cancelled_and_corrected() throws Exception {
         String prefix = "REFUNDS_PROVIDERS_" + PROVIDER.toUpperCase(Locale.ROOT);
         Map<String, String> settings = Map.ofEntries(
                 Map.entry(prefix + "_REQUESTS_PER_SECOND", "" + LIMIT),
@@ -59,20 +62,22 @@ class LargeBatchIT {
                 BatchScene started = new BatchScene(folder, Map.of(PROVIDER, fake), settings)) {
             scene = started;
             fake.violate(ContractViolation.IGNORES_KEYS);
+            fake.beforeRefunding(sentToProvider::add);
             List<String> payments = measure("capturing the payments", () -> scene.capture(PROVIDER, LINES));
 
             long wrong = measure(
                     "checking the wrong file", () -> scene.uploadAndAwaitPreview(PROVIDER, payments, WRONG_MINOR));
             assertThat(payableLines(wrong)).isEqualTo(LINES);
             measure("paying " + WRONG_TO_PAY + " of its lines", () -> startAndPay(wrong, WRONG_TO_PAY));
+            long paidBeforeResume = pauseAndDrain(wrong);
+            scene.resume(wrong);
+            scene.awaitPaid(wrong, paidBeforeResume + WRONG_TO_PAY);
             JsonNode cancelled = measure("its cancel, until the batch has ended", () -> cancel(wrong));
             long paidWrongly = cancelled.at("/progress/outcomes/paid").asLong();
             long usedKeys = scene.countRefunds(wrong, "TRUE");
             System.out.printf(
                     "%d lines were paid, and %d more keys are used up%n", paidWrongly, usedKeys - paidWrongly);
-            // A line whose call had begun, but had not left, fails instead of being cancelled.
-            long stopped = scene.countRefunds(wrong, "failure_code = 'batch_cancelled'");
-            assertThat(cancelled.at("/progress/outcomes/cancelled").asLong()).isEqualTo(LINES - paidWrongly - stopped);
+            assertThat(cancelled.at("/progress/outcomes/cancelled").asLong()).isEqualTo(LINES - paidWrongly);
             // Only the few seconds of lines that are queued.
             assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(Math.max(20, 5 * LIMIT));
 
@@ -81,7 +86,7 @@ class LargeBatchIT {
                     () -> scene.uploadAndAwaitPreview(PROVIDER, payments.reversed(), TICKET_MINOR));
             System.out.println("its preview: " + scene.status(corrected).path("preview"));
             long payable = payableLines(corrected);
-            assertThat(payable).isBetween(LINES - usedKeys, LINES - paidWrongly);
+            assertThat(payable).isEqualTo(LINES - paidWrongly);
             long toPay = Math.min(CORRECTED_TO_PAY, payable);
             measure("paying " + toPay + " of its lines", () -> startAndPay(corrected, toPay));
             if (toPay < payable) {
@@ -112,9 +117,42 @@ class LargeBatchIT {
         return batch;
     }
 
+    /** Pauses the batch, and returns how many lines are paid once no refund is open. */
+    private long pauseAndDrain(long batch) {
+        long sentBeforeRequest = sentToProvider.size();
+        long open = scene.pause(batch);
+        long sentBeforeResponse = sentToProvider.size();
+        long submitted = scene.countRefunds(batch, "TRUE");
+        scene.awaitNoOpenRefund(batch);
+
+        long sent = sentToProvider.size();
+        System.out.printf(
+                "lines paid after the pause was requested: %d, and after its response: %d; open_refunds said %d%n",
+                sent - sentBeforeRequest, sent - sentBeforeResponse, open);
+        assertThat(sent - sentBeforeResponse).isLessThanOrEqualTo(open);
+        assertThat(sent).isEqualTo(submitted);
+        return sent;
+    }
+
     private JsonNode cancel(long batch) {
-        scene.cancel(batch);
+        long sentBefore = sentToProvider.size();
+        long began = System.nanoTime();
+        long open = scene.cancel(batch);
+        double untilResponse = secondsSince(began);
+        scene.awaitNoOpenRefund(batch);
+        System.out.printf(
+                Locale.ROOT,
+                "the cancel returned after %.1f s with %d open refunds; none was open after %.1f s; lines paid meanwhile: %d%n",
+                untilResponse,
+                open,
+                secondsSince(began),
+                sentToProvider.size() - sentBefore);
+        scene.awaitEnd(batch);
         return scene.status(batch);
+    }
+
+    private static double secondsSince(long nanoTime) {
+        return (System.nanoTime() - nanoTime) / 1e9;
     }
 
     /** Prints how long the step takes, and the application's largest live heap during it and at its end. */
@@ -137,7 +175,7 @@ class LargeBatchIT {
             } finally {
                 ended.countDown();
             }
-            double seconds = (System.nanoTime() - began) / 1e9;
+            double seconds = secondsSince(began);
             System.out.printf(Locale.ROOT, "%s: %.1f s, live heap at most %.0f MiB%n", title, seconds, heap.get());
             return result;
         }

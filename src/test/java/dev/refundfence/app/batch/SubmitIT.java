@@ -68,13 +68,13 @@ class SubmitIT {
         shop.allowSends(true);
 
         // This run finds the batch, or makes a new one if that has ended already.
-        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
+        assertThat(refunds("submit", "--yes", "--confirm=repeats_line", file))
                 .contains("lines not paid: " + batch.refused() + ";")
                 .endsWith("exit 1");
         assertThat(moved(batch)).isEqualTo(accepted);
 
         // The batch has ended with refused lines, so the same file is now a new batch.
-        assertThat(refunds("submit", "--yes", "--pay-repeats", file))
+        assertThat(refunds("submit", "--yes", "--confirm=repeats_line", file))
                 .contains(accepted + " skipped", "lines not paid: " + batch.refused() + ";")
                 .doesNotContain("uploaded before");
         assertThat(shop.count("ready") + shop.count("running")).isZero();
@@ -98,7 +98,7 @@ class SubmitIT {
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CALLER", stack.caller().caller(),
                 "REFUNDS_SECRET", stack.caller().secret());
-        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--pay-repeats", file);
+        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--confirm=repeats_line", file);
         try {
             awaits(
                     lines,

@@ -81,13 +81,51 @@ class UploadedFilesIT {
         assertThat(refunds("submit", "--yes", file)).endsWith("exit 0");
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
 
-        assertThat(refunds("submit", "--yes", file)).contains("--pay-repeats").endsWith("exit 4");
-        assertThat(refunds("submit", "--yes", "--skip-repeats", file)).endsWith("exit 1");
+        assertThat(refunds("submit", "--yes", file))
+                .contains("warning may_be_paid, 5.00 EUR in 1 refund:", "line 2 exported_again may_be_paid", "--confirm=none")
+                .endsWith("exit 4");
+        assertThat(refunds("submit", "--yes", "--confirm=none", file)).contains("1 refused").endsWith("exit 1");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
 
-        assertThat(refunds("submit", "--yes", "--check-again", "--pay-repeats", file))
+        assertThat(refunds("submit", "--yes", "--check-again", "--confirm=may_be_paid", file))
                 .endsWith("exit 0");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L, 500L);
+    }
+
+    @Test
+    void each_warning_is_confirmed_separately() throws IOException {
+        assertThat(refunds("submit", "--yes", file(line("has_money", "20", "")))).endsWith("exit 0");
+        Path file = file(
+                line("two_tickets", "20", ""),
+                "second_ticket;stripe;pi_two_tickets;45;20;;EUR\r\n",
+                "has_money_again;stripe;pi_has_money;45;20;;EUR\r\n");
+
+        String output = refunds("submit", "--yes", "--confirm=repeats_line,key_used", file);
+
+        assertThat(output)
+                .contains("60.00 EUR in 3 refunds", "will not be paid: 20.00 EUR in 1 refund")
+                .contains("finished: 2 paid, 1 refused")
+                .endsWith("exit 1");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_two_tickets")).containsExactly(2_000L, 2_000L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_has_money")).containsExactly(2_000L);
+        List<String> result = Files.readAllLines(folder.resolve("refunds.batch-" + id(output) + ".result.csv"));
+        assertThat(result.get(0)).endsWith(";warnings");
+        assertThat(result.get(2)).contains(";paid;").endsWith(";repeats_line");
+        assertThat(result.get(3)).contains(";not_confirmed;").endsWith(";may_be_paid");
+    }
+
+    @Test
+    void withdrawn_line_is_not_reported_as_unpaid() throws IOException {
+        Path file = file(line("kept", "5", ""), line("voucher", "5", ""));
+        refunds("submit", file);
+
+        assertThat(refunds("cancel", "voucher")).endsWith("exit 0");
+
+        assertThat(refunds("submit", "--yes", file))
+                .contains("5.00 EUR in 1 refund", "lines withdrawn: 1; every other line is paid")
+                .endsWith("exit 0");
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_kept")).containsExactly(500L);
+        assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_voucher")).isEmpty();
     }
 
     @Test

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SubmitTest {
     @Test
@@ -15,11 +17,22 @@ class SubmitTest {
                 operation_key,outcome,refund_state
                 paid,paid,succeeded
                 paid_earlier,skipped,succeeded
+                paid_by_hand,skipped,paid_another_way
                 already_refunded,skipped,
+                withdrawn_while_waiting,withdrawn,
+                withdrawn_when_submitted,withdrawn,cancelled
                 failed_earlier,skipped,failed
                 refused,refused,
                 """);
 
         assertThat(Submit.countUnpaidLines(result)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repeats", "none,repeats_line", "REPEATS_LINE"})
+    void unknown_warning_is_a_usage_error(String kinds) {
+        assertThat(Commands.refunds("submit", "--confirm=" + kinds, "refunds.csv"))
+                .contains("--confirm has an unknown warning; valid are may_be_paid, refunded_in_file, repeats_line")
+                .endsWith("exit 2");
     }
 }

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a whole file that its caller has signed becomes a batch, and only that caller finds it. */
 @Tag("service")
@@ -76,6 +78,18 @@ class BatchUploadTest {
         assertThat(IntakeClient.send(upload("")).brief()).isEqualTo("422 file_unreadable");
         assertThat(shop.post("/v1/batches?name=" + name, null, file).brief()).isEqualTo("415 media_type_unsupported");
         assertThat(stored()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"repeats\"", "\"may_be_paid\",\"\"", "null"})
+    void unknown_warning_is_rejected_with_the_valid_ones(String kinds) {
+        String path = "/v1/batches/" + IntakeClient.send(upload(file)).text("id");
+
+        Response response = shop.post(path + "/start", null, "{\"digest\":\"x\",\"confirm\":[" + kinds + "]}");
+
+        assertThat(response.brief()).isEqualTo("400 body_invalid");
+        assertThat(response.text("detail"))
+                .contains("confirm", "may_be_paid, refunded_in_file, repeats_line, more_than_shown, key_used");
     }
 
     @Test

@@ -63,9 +63,9 @@ final class ApplicationTables implements AutoCloseable {
         return queryNumber("SELECT " + column + " FROM batches WHERE id = " + batchId);
     }
 
-    /** Counts the batch's refunds that the application has begun to send to the provider. */
-    long countSendsBegun(long batchId) {
-        return count("refund_jobs WHERE first_sent_at IS NOT NULL AND batch_id = " + batchId);
+    /** Counts the batch's lines that have become refunds. */
+    long countSubmittedLines(long batchId) {
+        return count("refund_jobs WHERE batch_id = " + batchId);
     }
 
     /**

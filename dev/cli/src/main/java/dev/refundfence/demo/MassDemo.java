@@ -40,7 +40,7 @@ final class MassDemo {
     private static final int SINGLES_DURING_PAUSE = 5;
     private static final Map<String, Long> EXPECTED_OPERATOR_ACTIONS = Map.of("report_top_up", 1L);
 
-    private record BatchProgress(Map<String, Long> outcomes) {}
+    private record BatchProgress(Map<String, Long> outcomes, long open_refunds) {}
 
     private record Batch(
             long id,
@@ -101,7 +101,7 @@ final class MassDemo {
             stack.application().start();
         }
         awaitPercentPaid(40);
-        boolean didPauseStopSends = checkPauseStopsSendsThenResume();
+        boolean didPauseStopLines = checkPauseStopsLinesThenResume();
         awaitPercentPaid(60);
         emptyBalanceAndTopUp();
 
@@ -112,7 +112,7 @@ final class MassDemo {
                 + reviews + ".");
         return comparison.differences() == 0
                 && comparison.atProvider().count() == event.ticketCount
-                && didPauseStopSends
+                && didPauseStopLines
                 && actions.equals(EXPECTED_OPERATOR_ACTIONS)
                 && reviews == 0;
     }
@@ -163,20 +163,22 @@ final class MassDemo {
         requestSinglesAndWatchUntil(batch -> 100 * batch.paid() >= (long) percent * event.ticketCount);
     }
 
-    /** Pauses the batch, sends several single refunds, and resumes it. Returns whether no refund of the batch began during the pause. */
-    private boolean checkPauseStopsSendsThenResume() {
+    /**
+     * Pauses the batch, lets its open refunds end, sends several single refunds, and resumes it. Returns whether Stripe has received only
+     * the lines that were submitted before the pause.
+     */
+    private boolean checkPauseStopsLinesThenResume() {
         postCommand("pause");
-        // A request begun just before the pause may still reach Stripe. Waiting for one single refund gives the
-        // application time to record such requests, so that they are counted as begun before the pause.
-        requestSingleRefundAndWait();
-        long begun = tables.countSendsBegun(batchId);
-        for (int i = 1; i < SINGLES_DURING_PAUSE; i++) {
+        long submitted = tables.countSubmittedLines(batchId);
+        long open = readBatch().progress().open_refunds();
+        requestSinglesAndWatchUntil(batch -> batch.progress().open_refunds() == 0);
+        for (int i = 0; i < SINGLES_DURING_PAUSE; i++) {
             requestSingleRefundAndWait();
         }
-        long further = Math.max(0, event.ticketsReceivedByStripe() - begun);
+        long further = event.ticketsReceivedByStripe() - submitted;
         postCommand("resume");
-        printProgress("paused and resumed; meanwhile Stripe got " + SINGLES_DURING_PAUSE + " single refunds and "
-                + further + " further lines");
+        printProgress("paused with " + open + " open refunds, and resumed; after those, Stripe got "
+                + SINGLES_DURING_PAUSE + " single refunds and " + further + " further lines");
         return further == 0;
     }
 

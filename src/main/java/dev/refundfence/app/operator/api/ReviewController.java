@@ -24,6 +24,7 @@ import dev.refundfence.http.ProblemException;
 import dev.refundfence.http.RequestProblem;
 import dev.refundfence.http.StrictJson;
 import dev.refundfence.refund.CancelAnswer;
+import dev.refundfence.refund.RefundState;
 import jakarta.validation.Valid;
 import java.security.Principal;
 import java.util.HashMap;
@@ -83,6 +84,15 @@ class ReviewController {
             Map<String, Object> sentFields,
             @JsonUnwrapped ReviewStateResponse reviewState) {}
 
+    /**
+     * A successful cancel.
+     *
+     * @param operationKey The key that is cancelled.
+     * @param state Always {@code cancelled}.
+     * @param refund The refund under this key. Null for a line that its batch had not submitted yet.
+     */
+    record CancelResponse(String operationKey, String state, RefundDetails.@Nullable Refund refund) {}
+
     record Dismissed(int dismissed) {}
 
     /**
@@ -134,16 +144,17 @@ class ReviewController {
     }
 
     /**
-     * Cancels a refund that cannot have been paid, whoever requested it, and returns it. Safe to repeat. Like every POST here, it needs
-     * {@code Content-Type: application/json}, although it has no fields.
+     * Cancels a refund that cannot have been paid, whoever requested it. If a batch lists the key, its line is withdrawn. Safe to repeat.
+     * Like every POST here, it needs {@code Content-Type: application/json}, although it has no fields.
      */
     @PostMapping("/refunds/{caller}/{operationKey}/cancel")
     @PreAuthorize("hasRole('REVIEWER')")
     @CallerScoped
-    RefundResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
+    CancelResponse cancelRefund(@PathVariable String caller, @PathVariable String operationKey, Principal operator) {
         RefundKey key = parseRefundKey(caller, operationKey);
         return switch (withdrawals.cancelAsOperator(key, operator.getName())) {
-            case CancelAnswer.Cancelled cancelled -> getRefund(caller, operationKey);
+            case CancelAnswer.Cancelled cancelled -> toCancelResponse(key);
+            case CancelAnswer.CancelledBeforeRequest withdrawnLine -> toCancelResponse(key);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(OperatorProblem.ALREADY_BEGUN, "the provider may have paid this refund");
             case CancelAnswer.Closed closed ->
@@ -157,11 +168,15 @@ class ReviewController {
                         busy.retryAfter());
             case CancelAnswer.NotFound unknown ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
-            case CancelAnswer.CancelledBeforeRequest never ->
-                throw new IllegalStateException("operators leave no tombstones");
             case CancelAnswer.SignatureInvalid never ->
                 throw new IllegalStateException("the store checks no signatures");
         };
+    }
+
+    private CancelResponse toCancelResponse(RefundKey key) {
+        RefundDetails details = refunds.details(key);
+        return new CancelResponse(
+                key.operationKey().value(), RefundState.CANCELLED.word(), details == null ? null : details.refund());
     }
 
     /**
