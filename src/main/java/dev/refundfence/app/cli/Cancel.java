@@ -14,8 +14,7 @@ import tools.jackson.databind.JsonNode;
 @Command(
         name = "cancel",
         mixinStandardHelpOptions = true,
-        description =
-                {
+        description = {
             "Cancels a refund that cannot have been paid, or withdraws a line of a batch.",
             "If the refund's request has not arrived yet, it is cancelled when it does."
         })
@@ -39,7 +38,8 @@ final class Cancel extends PrintingCommand {
             if (response.hasNonNull("refund")) {
                 TextTables.printFields(out(), response.get("refund"));
             } else {
-                out().println("No refund has the key " + key + " yet. No request and no line of a batch can pay it now.");
+                out().println("No refund has the key " + key
+                        + " yet. No request and no line of a batch can pay it now.");
             }
         });
     }

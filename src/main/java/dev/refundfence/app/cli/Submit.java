@@ -292,19 +292,28 @@ final class Submit implements Callable<Integer> {
     private static List<JsonNode> groupsWith(JsonNode total, Predicate<LineWarning> matches) {
         return total.path("warnings")
                 .valueStream()
-                .filter(group -> WarningNames.parse(warningNames(group)).stream().anyMatch(matches))
+                .filter(group ->
+                        WarningNames.parse(warningNames(group)).stream().anyMatch(matches))
                 .toList();
     }
 
     private static List<String> warningNames(JsonNode lineOrGroup) {
-        return lineOrGroup.path("warnings").valueStream().map(JsonNode::asString).toList();
+        return lineOrGroup
+                .path("warnings")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
     }
 
     /** Adds up these parts of a total, as in {@code 40.00 EUR in 2 refunds}. */
     private static String formatSum(JsonNode total, List<JsonNode> parts) {
-        long minor = parts.stream().mapToLong(part -> part.path("amount_minor").asLong()).sum();
-        long lines = parts.stream().mapToLong(part -> part.path("lines").asLong()).sum();
-        return new Money(minor, total.path("currency").asString()) + " in " + lines + (lines == 1 ? " refund" : " refunds");
+        long minor = parts.stream()
+                .mapToLong(part -> part.path("amount_minor").asLong())
+                .sum();
+        long lines =
+                parts.stream().mapToLong(part -> part.path("lines").asLong()).sum();
+        return new Money(minor, total.path("currency").asString()) + " in " + lines
+                + (lines == 1 ? " refund" : " refunds");
     }
 
     private void printLinesWithVerdict(ApiClient api, JsonNode batch, String verdict, String meaning) {
@@ -318,7 +327,9 @@ final class Submit implements Callable<Integer> {
                 .path("items")) {
             print(Stream.of(
                             line.path("operation_key").asString("-"),
-                            line.hasNonNull("order_number") ? "(order " + line.path("order_number").asString() + ")" : "",
+                            line.hasNonNull("order_number")
+                                    ? "(order " + line.path("order_number").asString() + ")"
+                                    : "",
                             line.path("code").asString(""),
                             String.join(",", warningNames(line)),
                             line.path("detail").asString(""))
@@ -437,7 +448,8 @@ final class Submit implements Callable<Integer> {
             long lines = 0;
             for (CsvRow row = csv.next(); row != null; row = csv.next()) {
                 boolean isNotOwed = row.cell(outcome).equals("withdrawn")
-                        || (row.cell(outcome).equals("skipped") && row.cell(state).isEmpty());
+                        || (row.cell(outcome).equals("skipped")
+                                && row.cell(state).isEmpty());
                 boolean isPaid = List.of("succeeded", "paid_another_way").contains(row.cell(state));
                 lines += isNotOwed || isPaid ? 0 : 1;
             }

@@ -57,7 +57,9 @@ class BatchesController {
      */
     record StartBody(
             String digest,
-            @ArraySchema(schema = @Schema(implementation = LineWarning.class)) @Nullable List<@Nullable String> confirm) {}
+
+            @ArraySchema(schema = @Schema(implementation = LineWarning.class)) @Nullable
+            List<@Nullable String> confirm) {}
 
     /**
      * Uploads a file of refunds, which is then checked in the background. Nothing is paid until the batch is started. The body is the file

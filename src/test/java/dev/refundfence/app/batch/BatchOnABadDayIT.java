@@ -82,7 +82,8 @@ class BatchOnABadDayIT {
         registeredByShop.forEach(purchase -> register(purchase, 10_000));
         ShopBatch wrong = upload(purchases, "wrong", "120", "all");
         wrong.start();
-        if (!hasEnded(wrong.await(batch -> hasEnded(batch) || batch.text("state").equals("paused") || isOnlyPeopleLeft(batch)))) {
+        if (!hasEnded(wrong.await(
+                batch -> hasEnded(batch) || batch.text("state").equals("paused") || isOnlyPeopleLeft(batch)))) {
             wrong.cancel();
         }
         wrong.awaitEnd();

@@ -45,7 +45,8 @@ record ShopBatch(String id) {
     }
 
     void start(String... confirmedWarnings) {
-        String confirm = Stream.of(confirmedWarnings).map(name -> '"' + name + '"').collect(Collectors.joining(","));
+        String confirm =
+                Stream.of(confirmedWarnings).map(name -> '"' + name + '"').collect(Collectors.joining(","));
         post("start", "{\"digest\":\"%s\",\"confirm\":[%s]}".formatted(get().text("digest"), confirm));
     }
 

@@ -98,7 +98,8 @@ class SubmitIT {
                 "REFUNDS_URL", stack.applicationUrl(),
                 "REFUNDS_CALLER", stack.caller().caller(),
                 "REFUNDS_SECRET", stack.caller().secret());
-        Process first = Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--confirm=repeats_line", file);
+        Process first =
+                Commands.start(who, home.resolve("first.log"), "submit", "--yes", "--confirm=repeats_line", file);
         try {
             awaits(
                     lines,

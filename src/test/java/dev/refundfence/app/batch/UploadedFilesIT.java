@@ -82,9 +82,14 @@ class UploadedFilesIT {
         Files.writeString(file, Files.readString(file).replace("\nexported;", "\nexported_again;"));
 
         assertThat(refunds("submit", "--yes", file))
-                .contains("warning may_be_paid, 5.00 EUR in 1 refund:", "line 2 exported_again may_be_paid", "--confirm=none")
+                .contains(
+                        "warning may_be_paid, 5.00 EUR in 1 refund:",
+                        "line 2 exported_again may_be_paid",
+                        "--confirm=none")
                 .endsWith("exit 4");
-        assertThat(refunds("submit", "--yes", "--confirm=none", file)).contains("1 refused").endsWith("exit 1");
+        assertThat(refunds("submit", "--yes", "--confirm=none", file))
+                .contains("1 refused")
+                .endsWith("exit 1");
         assertThat(SharedStack.STRIPE.paidOrPendingAmounts("pi_exported")).containsExactly(500L);
 
         assertThat(refunds("submit", "--yes", "--check-again", "--confirm=may_be_paid", file))
@@ -94,7 +99,8 @@ class UploadedFilesIT {
 
     @Test
     void each_warning_is_confirmed_separately() throws IOException {
-        assertThat(refunds("submit", "--yes", file(line("has_money", "20", "")))).endsWith("exit 0");
+        assertThat(refunds("submit", "--yes", file(line("has_money", "20", ""))))
+                .endsWith("exit 0");
         Path file = file(
                 line("two_tickets", "20", ""),
                 "second_ticket;stripe;pi_two_tickets;45;20;;EUR\r\n",
