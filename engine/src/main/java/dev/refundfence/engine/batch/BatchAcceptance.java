@@ -66,8 +66,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     /** Handles the next lines for which there is room. Returns whether anything has changed. */
     boolean step() {
         boolean hasMoved = false;
-        for (CheckedLine line : readNextLines()) {
-            LineStep step = accept(line);
+        List<CheckedLine> lines = readNextLines();
+        NewerFiles newerFiles =
+                lines.isEmpty() ? NewerFiles.NONE : transactions.read(sql -> NewerFiles.read(sql, batch, lines));
+        for (CheckedLine line : lines) {
+            LineStep step = newerFiles.list(line) ? leaveToNewerFile(line) : accept(line);
             if (step == LineStep.OVER_DAILY_LIMIT) {
                 pauseForDailyLimit();
             }
@@ -123,6 +126,19 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
         return secondsPerRefund == 0
                 ? MIN_IN_FLIGHT
                 : Math.clamp(Math.round(SECONDS_IN_FLIGHT / secondsPerRefund), MIN_IN_FLIGHT, MAX_IN_FLIGHT);
+    }
+
+    private LineStep leaveToNewerFile(CheckedLine line) {
+        return transactions.write(sql -> {
+            if (lockIfUnchanged(sql) == null || !line.stopWaiting(sql)) {
+                return LineStep.OVERTAKEN;
+            }
+            line.storeRefused(
+                    sql,
+                    LineResult.IN_NEWER_FILE,
+                    "operation_key: a batch that was started later lists this key; see that batch for the result");
+            return LineStep.DONE;
+        });
     }
 
     private LineStep accept(CheckedLine line) {

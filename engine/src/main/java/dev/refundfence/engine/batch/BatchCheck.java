@@ -296,7 +296,9 @@ final class BatchCheck {
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             verdict.setPaymentId(storedIdOf(request));
+            payments.noteWithdrawn(verdict.getPaymentId(), latest(request).key());
         } else if (firstLineOfEachVariant.size() > 1) {
+            verdict.setPaymentId(storedIdOf(request));
             CheckedLine.markRefused(
                     verdict,
                     LineResult.KEY_REPEATED,
@@ -464,6 +466,17 @@ final class BatchCheck {
                     LineResult.OCCASION_REFUNDED,
                     "operation_key: an export that was read by other columns has refunded this payment for this occasion;"
                             + " if more is owed, name another occasion");
+            return;
+        }
+        // Example: of the lines 30.00 and "all", the first is withdrawn. "All" must not grow from 70.00 to 100.00.
+        if (payments.withdrawnKeys(request.paymentId()).stream()
+                .anyMatch(withdrawn -> request.all()
+                        || OccasionKeys.haveSameOccasionAndItem(line.key().value(), withdrawn))) {
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.OTHER_LINE_WITHDRAWN,
+                    "payment_id: another line for this payment was withdrawn, and this line may include its money;"
+                            + " if something is still owed, refund that amount on its own");
             return;
         }
         AcceptAnswer.Refused refused = intake.previewRefusal(request, payment.row, payment.earlierLinesMinor);

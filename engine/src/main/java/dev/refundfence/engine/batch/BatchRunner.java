@@ -79,7 +79,7 @@ public final class BatchRunner {
             if (row.getState() != BatchState.CHECKED) {
                 return TransactionResult.rollBack(false);
             }
-            row.setNeedsCount(row.getNeedsApproval() && row.getSourceId() == null);
+            row.setNeedsCount(row.getNeedsApproval());
             String note = "nobody has started it within " + PREVIEW_LIFETIME.toDays() + " days";
             BatchRows.changeToCancelled(sql, row, Transitions.SYSTEM_ACTOR, note);
             return TransactionResult.commit(true);
@@ -109,24 +109,14 @@ public final class BatchRunner {
     }
 
     private boolean countUnpaidLines(BatchesRecord batch) {
-        BatchesRecord recheck = transactions
-                .read(sql -> Optional.ofNullable(Rechecks.findLast(sql, batch)))
-                .orElse(null);
-        if (recheck != null && recheck.getSourceLine() != null) {
-            return false;
-        }
         UnpaidLines.Count count = new UnpaidLines(transactions, batch).count();
-        // The lines come back if their new preview is cancelled.
-        boolean mayChange =
-                count.lines() > 0 || count.hasOpenRefund() || (recheck != null && recheck.getStartedAt() == null);
+        boolean mayChange = count.lines() > 0 || count.hasOpenRefund();
         if (mayChange && count.lines() == batch.getUnhandledLines()) {
             return false;
         }
         return transactions.write(sql -> {
             BatchesRecord row = Objects.requireNonNull(BatchRows.lock(sql, batch.getId()));
-            BatchesRecord recheckNow = Rechecks.findLast(sql, row);
-            if (!Objects.equals(row.getHandledUntil(), batch.getHandledUntil())
-                    || !Objects.equals(recheckNow, recheck)) {
+            if (!Objects.equals(row.getHandledUntil(), batch.getHandledUntil())) {
                 return false;
             }
             row.setUnhandledLines(count.lines());

@@ -256,9 +256,9 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
     }
 
     /**
-     * Makes a new batch of the lines that this one has left unpaid, and answers with that. It is filled and checked in the background, and
-     * must be started like a file that the actor has uploaded, or that the first uploader has if nobody has approved it. A batch that has not started is cancelled. A repeated command answers with
-     * the same new batch, unless that is cancelled, or this one is in the inbox again.
+     * Returns a new batch with the lines that this one has left unpaid. It is filled and checked in the background, and needs the approval
+     * that an upload by the actor would need. The lines stay in the inbox until it is started. If this batch has not started, it is cancelled.
+     * Repeating the command returns the same new batch, unless that is cancelled, or has started and this one is still in the inbox.
      */
     public Answer checkAgain(long id, Actor actor) {
         String operator = actor.operator();
@@ -275,7 +275,7 @@ public record Batches(Transactions transactions, OperatorPermissions permissions
                         "lines of the batch still wait for their check or their turn; check it again when none does");
             }
             BatchesRecord earlier = Rechecks.findLast(sql, row);
-            if (earlier != null && row.getUnhandledLines() == 0) {
+            if (earlier != null && (earlier.getStartedAt() == null || row.getUnhandledLines() == 0)) {
                 return new Answer.Done(Batch.of(earlier));
             }
 

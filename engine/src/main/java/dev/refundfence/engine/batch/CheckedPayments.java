@@ -1,5 +1,8 @@
 package dev.refundfence.engine.batch;
 
+import org.jooq.Record2;
+import org.jooq.Result;
+import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
@@ -51,6 +54,8 @@ final class CheckedPayments implements KnownPayments {
 
     private final Set<UnacceptedLine> earlierLines = new HashSet<>();
     private final Map<String, Set<LineWarning>> warningsByPayment = new HashMap<>();
+
+    private final Map<String, Set<String>> withdrawnKeysByPayment = new HashMap<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -144,6 +149,15 @@ final class CheckedPayments implements KnownPayments {
                 .addAll(warnings);
     }
 
+    /** The keys of the payment's withdrawn lines, in any batch. */
+    Set<String> withdrawnKeys(String paymentId) {
+        return withdrawnKeysByPayment.getOrDefault(paymentId, Set.of());
+    }
+
+    void noteWithdrawn(String paymentId, String key) {
+        withdrawnKeysByPayment.computeIfAbsent(paymentId, first -> new HashSet<>()).add(key);
+    }
+
     /** Reads a registered payment again, after its records have changed. */
     ProjectedPayment reload(ProjectedPayment stale) {
         ProjectedPayment entry = transactions
@@ -177,6 +191,7 @@ final class CheckedPayments implements KnownPayments {
             ids.removeAll(loadedPaymentIds);
 
             loadEarlierLines(sql, ids);
+            loadWithdrawnLines(sql, ids);
 
             return readPaymentsAfterEarlierLines(sql, ids);
         });
@@ -190,6 +205,21 @@ final class CheckedPayments implements KnownPayments {
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .forEach(line -> noteLine(line.value1(), line.value2(), LineWarning.split(line.value3())));
+    }
+
+    private void loadWithdrawnLines(DSLContext sql, Set<String> ids) {
+        Result<Record2<String, String>> lines = sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.REFUND_KEY)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .where(BATCH_VERDICTS.PAYMENT_ID.in(ids), BATCHES.CALLER.eq(caller))
+                .and(BATCHES.ID.ne(batchId).or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN)))
+                .fetch();
+        Map<String, SuccessorKeys.Latest> byKey =
+                SuccessorKeys.findLatest(sql, caller, lines.intoSet(BATCH_VERDICTS.REFUND_KEY));
+        lines.stream()
+                .filter(line -> Objects.requireNonNull(byKey.get(line.value2())).isWithdrawn())
+                .forEach(line -> noteWithdrawn(line.value1(), line.value2()));
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

@@ -52,11 +52,26 @@ public record LineResult(
     /** The code of a line whose payment has a refund for the same occasion under another derived key ({@link OccasionKeys}). */
     public static final String OCCASION_REFUNDED = "occasion_refunded";
 
+    /** The code of a line that would pay the money of a withdrawn line under another key. */
+    public static final String OTHER_LINE_WITHDRAWN = "other_line_withdrawn";
+
+    /** The code of a line that was left to a batch that lists its key too, and was started later. */
+    public static final String IN_NEWER_FILE = "in_newer_file";
+
     /** The code of a line with a {@link LineWarning} that the start has not confirmed. */
     public static final String NOT_CONFIRMED = "not_confirmed";
 
     /** The code of a line that was to be checked again, but whose content was erased before. */
     public static final String LINE_ERASED = "line_erased";
+
+    /** False if the line has no valid key, or shares it with another line or refund. Such a line cannot be withdrawn. */
+    public boolean hasOwnKey() {
+        return key != null && !sharesKey(verdict, code);
+    }
+
+    static boolean sharesKey(LineVerdict verdict, @Nullable String code) {
+        return verdict == LineVerdict.DUPLICATE || KEY_REPEATED.equals(code) || KEY_CONFLICT.equals(code);
+    }
 
     public enum Outcome implements LowerCaseEnum {
         /** The line's refund was created by this batch, and has succeeded. */

@@ -81,7 +81,8 @@ public final class OccasionKeys {
                 .anyMatch(refund -> haveSameOccasionAndItem(key.value(), refund.operationKey()));
     }
 
-    private static boolean haveSameOccasionAndItem(String oneKey, String otherKey) {
+    /** False unless both keys are derived. A key without an item stands for all items. */
+    static boolean haveSameOccasionAndItem(String oneKey, String otherKey) {
         Matcher one = DERIVED_KEY.matcher(oneKey);
         Matcher other = DERIVED_KEY.matcher(otherKey);
         // A key may have got a suffix, to ask again for a refund that has ended unpaid.

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import org.jooq.Condition;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import dev.refundfence.engine.db.Inserts;
@@ -19,11 +20,20 @@ final class Rechecks {
 
     private Rechecks() {}
 
-    /** The source's newest such batch that is started or can still be; null if there is none. */
-    static @Nullable BatchesRecord findLast(DSLContext sql, BatchesRecord source) {
+    /** A preview that was never started gives its lines back to its own source. */
+    private static long sourceIdFor(BatchesRecord batch) {
+        return batch.getStartedAt() == null && batch.getSourceId() != null ? batch.getSourceId() : batch.getId();
+    }
+
+    /** Selects the batches that were made by checking the lines of this one again. */
+    static Condition isRecheckOf(BatchesRecord batch) {
+        return BATCHES.ID.gt(batch.getId()).and(BATCHES.SOURCE_ID.eq(sourceIdFor(batch)));
+    }
+
+    /** The newest such batch that is started or can still be; null if there is none. */
+    static @Nullable BatchesRecord findLast(DSLContext sql, BatchesRecord batch) {
         return sql.selectFrom(BATCHES.forceIndex("ix_batches_caller"))
-                .where(BATCHES.CALLER.eq(source.getCaller()), BATCHES.ID.gt(source.getId()))
-                .and(BATCHES.SOURCE_ID.eq(source.getId()))
+                .where(BATCHES.CALLER.eq(batch.getCaller()), isRecheckOf(batch))
                 .and(BATCHES.STARTED_AT.isNotNull().or(BATCHES.STATE.ne(BatchState.CANCELLED)))
                 .orderBy(BATCHES.ID.desc())
                 .limit(1)
@@ -39,10 +49,8 @@ final class Rechecks {
                 sql, new BatchUploads.FileInfo(old.caller(), uploader, old.name(), old.header(), old.format()));
         row.setState(BatchState.CHECKING);
         row.setSha256(locked.getSha256());
-        // A preview that was never started gives its lines back to its own source.
-        row.setSourceId(old.startedAt() == null && old.sourceId() != null ? old.sourceId() : Long.valueOf(old.id()));
+        row.setSourceId(sourceIdFor(locked));
         row.setSourceLine(0);
-        locked.setUnhandledLines(0);
         locked.setSha256(null);
         if (locked.getState() == BatchState.CHECKED) {
             BatchRows.changeToCancelled(sql, locked, actor.name(), "its lines are checked again in a new batch");

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a refund under its key pays it, or is still open;
  *   <li>it is withdrawn;
- *   <li>a newer file lists its key, and so answers for it; or
+ *   <li>a {@linkplain NewerFiles newer file} lists its key; or
  *   <li>an operator has marked this batch's lines as handled since. A mark on another batch does not count.
  * </ul>
  *
@@ -83,7 +83,9 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                     SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
             List<Unpaid> unpaid = new ArrayList<>();
             boolean hasOpenRefund = false;
-            NewerFiles newerFiles = readNewerFiles(sql, lines);
+            // A preview that is checked again keeps all of its lines, unless it has expired and is in the inbox.
+            boolean isPreview = batch.getStartedAt() == null && !batch.getNeedsCount();
+            NewerFiles newerFiles = isPreview ? NewerFiles.NONE : NewerFiles.read(sql, batch, lines);
             for (CheckedLine line : lines) {
                 SuccessorKeys.Latest latest = byKey.get(line.refundKey());
                 RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
@@ -91,7 +93,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                 boolean isWithdrawn = latest != null && latest.isWithdrawn();
                 if (!isWithdrawn
                         && !isPaidBy(refund, line)
-                        && !newerFiles.answerFor(line, refund)
+                        && !newerFiles.list(line)
                         && !isHandled(refund)) {
                     unpaid.add(new Unpaid(line.uploaded(), endedAt(refund)));
                 }
@@ -116,48 +118,5 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
 
     private Instant endedAt(@Nullable RefundJobsRecord refund) {
         return refund != null && SuccessorKeys.hasEndedUnpaid(refund) ? refund.getClosedAt() : batch.getCreatedAt();
-    }
-
-    /**
-     * The newer files that answer for lines of a batch. Otherwise a wrong file's 45.00 would be offered beside the corrected 4.50.
-     *
-     * @param listedSince by key, when the newest of those that list it was started
-     * @param isCheckedAgain whether one of them was made by checking the batch again, and so has its lines without a valid key
-     */
-    private record NewerFiles(long batchId, Map<String, Instant> listedSince, boolean isCheckedAgain) {
-
-        boolean answerFor(CheckedLine line, @Nullable RefundJobsRecord refund) {
-            if (line.key() == null) {
-                return isCheckedAgain;
-            }
-            Instant since = listedSince.get(line.key());
-            // The newer file may have ended before this batch submitted the line, and would not notice its failure.
-            boolean isSubmittedLater = since != null
-                    && refund != null
-                    && Objects.equals(refund.getBatchId(), batchId)
-                    && refund.getCreatedAt().isAfter(since);
-            return since != null && !isSubmittedLater;
-        }
-    }
-
-    private NewerFiles readNewerFiles(DSLContext sql, List<CheckedLine> lines) {
-        List<String> keys =
-                lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
-        // A preview of the lines that are checked again holds them too, until it is cancelled. While it is being
-        // filled, it must not hide them from itself.
-        Condition isRecheck = BATCHES.SOURCE_ID.eq(batch.getId()).and(BATCHES.SOURCE_LINE.isNull());
-        Condition isNewerFile = DSL.and(
-                BATCHES.CALLER.eq(batch.getCaller()),
-                BATCHES.ID.gt(batch.getId()),
-                BATCHES.STARTED_AT.isNotNull().or(isRecheck.and(BATCHES.STATE.ne(BatchState.CANCELLED))));
-        Field<Instant> since = DSL.max(DSL.coalesce(BATCHES.STARTED_AT, BATCHES.CREATED_AT));
-        Map<String, Instant> listedSince = sql.select(BATCH_LINES.OPERATION_KEY, since)
-                .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
-                .straightJoin(BATCHES)
-                .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
-                .where(BATCH_LINES.OPERATION_KEY.in(keys), isNewerFile)
-                .groupBy(BATCH_LINES.OPERATION_KEY)
-                .fetchMap(BATCH_LINES.OPERATION_KEY, since);
-        return new NewerFiles(batch.getId(), listedSince, sql.fetchExists(BATCHES, isNewerFile, isRecheck));
     }
 }

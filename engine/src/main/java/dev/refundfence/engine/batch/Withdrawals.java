@@ -55,7 +55,8 @@ public final class Withdrawals {
     }
 
     /**
-     * Withdraws one checked line. {@link CancelAnswer.NotFound} if there is no such line, or if it has no valid key.
+     * Withdraws one checked line. {@link CancelAnswer.NotFound} if there is no such line, or if it has no
+     * {@linkplain LineResult#hasOwnKey key of its own}, because cancelling that key would stop somebody else's refund.
      *
      * @param line the line's {@link LineResult#line}
      * @param operator whose role is already checked
@@ -69,6 +70,7 @@ public final class Withdrawals {
                 .orElse(null);
         CheckedLine found = transactions.read(sql -> CheckedLine.readPage(sql, batchId, null, line - 1, 1)).stream()
                 .filter(next -> next.checked().getLine() == line)
+                .filter(next -> !LineResult.sharesKey(next.verdict(), next.checked().getCode()))
                 .findAny()
                 .orElse(null);
         String refundKey = found == null ? null : found.refundKey();

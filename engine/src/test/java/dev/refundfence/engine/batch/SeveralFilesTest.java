@@ -1,0 +1,124 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.CancelAnswer;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What happens when several files, or several lines of one file, are about the same customer. */
+@Tag("service")
+@Tag("slow")
+class SeveralFilesTest {
+    @AutoClose
+    private final BatchFixture shop = new BatchFixture();
+
+    private final Withdrawals withdrawals = new Withdrawals(shop.store.transactions);
+
+    @Test
+    void file_that_starts_last_is_responsible_even_if_uploaded_first() {
+        long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
+        long wrong = shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
+        shop.batches.markHandled(wrong, "ann", 1, "wrong amount");
+
+        shop.start(right, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.batch(right).unhandledLines()).isOne();
+    }
+
+    @Test
+    void resumed_file_leaves_its_line_to_the_corrected_one() {
+        long wrong = shop.approved(List.of(ticket("k-1", 4_500L)));
+        shop.batches.pause(wrong, ANN);
+        long right = shop.approved(List.of(ticket("k-1", 450L)));
+        shop.batches.pause(right, ANN);
+
+        shop.batches.resume(wrong, ANN);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(wrong)).extracting(LineResult::code).containsExactly(LineResult.IN_NEWER_FILE);
+        assertThat(shop.batch(wrong).unhandledLines()).isZero();
+        shop.batches.resume(right, ANN);
+        shop.runAndSend();
+        assertThat(shop.outcomes(right)).containsEntry(LineResult.Outcome.PAID, 1);
+    }
+
+    @Test
+    void lines_stay_in_the_inbox_until_their_recheck_starts() {
+        long id = shop.cancelledWithItsFirstLinesQueued(tickets(3));
+
+        long again = shop.checkedAgain(id, ANN);
+        shop.countUnpaidLines();
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(3);
+        assertThat(shop.checkedAgain(id, ANN)).isEqualTo(again);
+
+        shop.start(again, BOB);
+        shop.runAndSend();
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+        assertThat(shop.sends()).isEqualTo(3);
+    }
+
+    @Test
+    void rechecked_preview_keeps_lines_of_a_cancelled_file() {
+        long right = shop.checked(ANN, List.of(ticket("k-1", 450L)));
+        shop.cancelledWithItsFirstLinesQueued(List.of(ticket("k-1", 4_500L)));
+
+        shop.start(shop.checkedAgain(right, ANN), BOB);
+        shop.runAndSend();
+
+        assertThat(shop.payouts("k-1:again")).isOne();
+    }
+
+    @Test
+    void withdrawn_order_is_not_paid_under_the_keys_of_its_items() {
+        var show = new OccasionKeys("show");
+        long first = shop.approved(
+                List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
+        withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
+
+        long second = shop.approved(
+                List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(second)).extracting(LineResult::code).containsExactly(LineResult.OTHER_LINE_WITHDRAWN);
+    }
+
+    @Test
+    void all_does_not_grow_by_a_withdrawn_line() {
+        long id = shop.checked(ANN, List.of(ticket("k-1", 3_000L), ticket("k-2", null)));
+        withdrawals.cancel(key("k-1"));
+
+        long again = shop.checkedAgain(id, ANN);
+        shop.confirm(again, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(again)).extracting(LineResult::code).containsExactly(LineResult.OTHER_LINE_WITHDRAWN);
+        assertThat(shop.batch(again).unhandledLines()).isOne();
+    }
+
+    @Test
+    void line_that_shares_its_key_cannot_be_withdrawn() {
+        long id = shop.approved(List.of(ticket("k-1", 4_500L), carrying("k-1", "order-2", "debit-2", 3_000L)));
+
+        assertThat(withdrawals.withdrawLine(id, 1, "ann", "took a voucher")).isInstanceOf(CancelAnswer.NotFound.class);
+
+        shop.runAndSend();
+        assertThat(shop.batch(id).unhandledLines()).isEqualTo(2);
+    }
+
+    private static BatchLine.Request ticket(String key, Long minor) {
+        return carrying(key, "order-1", "debit-1", minor);
+    }
+}
