@@ -520,8 +520,8 @@ CREATE TABLE batch_verdicts (
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
 
 CREATE INDEX ix_batch_verdicts_verdict ON batch_verdicts (batch_id, verdict, line);
--- A batch's lines for one payment, by the provider's id.
-CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (batch_id, provider_payment_id);
+-- A payment's lines in all batches, by the provider's id.
+CREATE INDEX ix_batch_verdicts_provider_payment ON batch_verdicts (provider_payment_id, batch_id);
 CREATE INDEX ix_batch_verdicts_waiting ON batch_verdicts (batch_id, waiting_at, line);
 -- A refund's line.
 CREATE INDEX ix_batch_verdicts_refund_key ON batch_verdicts (refund_key, batch_id);

@@ -1,5 +1,6 @@
 package dev.refundfence.app.startup;
 
+import dev.refundfence.engine.batch.LineSearch;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
@@ -90,6 +91,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     Batches.class,
     BatchUploads.class,
     BatchReports.class,
+    LineSearch.class,
     BatchProviders.class,
     DisputeInbox.class,
     LowBalances.class,

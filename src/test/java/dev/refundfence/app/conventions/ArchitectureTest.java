@@ -48,6 +48,7 @@ class ArchitectureTest {
 
     /** Public only so that the engine's other features can use them. */
     private static final List<String> ENGINE_INTERNALS = List.of(
+            "db.CaseInsensitiveLookup",
             "db.DatabaseClock",
             "books.PaymentTables",
             "books.DisputeReports",

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk;
 
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.metrics.StandstillMonitor;
@@ -154,6 +155,7 @@ public final class DeskFixture implements AutoCloseable {
                         Reviews.class,
                         WorkList.class,
                         BatchReports.class,
+                        LineSearch.class,
                         AuditLog.class,
                         PaymentQueries.class,
                         LowBalances.class,

@@ -358,7 +358,7 @@ public record BatchReports(Transactions transactions, DailyLimits limits) {
     }
 
     /** {@code latest} is null if the line has no valid key. */
-    private static LineResult toResult(BatchesRecord batch, CheckedLine line, SuccessorKeys.@Nullable Latest latest) {
+    static LineResult toResult(BatchesRecord batch, CheckedLine line, SuccessorKeys.@Nullable Latest latest) {
         BatchVerdictsRecord checked = line.checked();
         RefundJobsRecord refund = latest == null
                 ? null

@@ -13,6 +13,8 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_EXPLANATIONS;
 
+import java.util.HashSet;
+import java.util.Set;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
@@ -75,6 +77,11 @@ public final class PersonalContent {
 
     private static final Condition JOIN_REFUND_TO_PAYMENT = paymentMatches(REFUND_JOBS.CALLER, REFUND_JOBS.PAYMENT_ID);
 
+    private static final Condition JOIN_LINE_TO_BATCH = DSL.and(
+            BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
+            BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
+            BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE));
+
     private static final List<ErasableTable> ERASABLE_TABLES = List.of(
             new ErasableTable(
                     REFUND_JOBS, REFUND_JOBS.CLOSED_AT.isNull(), List.of(link(List.of(), JOIN_REFUND_TO_PAYMENT))),
@@ -111,6 +118,12 @@ public final class PersonalContent {
                                     List.of(),
                                     paymentMatches(OPERATOR_ACTIONS.CALLER, OPERATOR_ACTIONS.PAYMENT_ID),
                                     OPERATOR_ACTIONS.ACTION.ne(Kind.ERASE_PAYMENT.word())),
+                            // A line may have been withdrawn while only the provider's id of its payment was known.
+                            link(
+                                    List.of(),
+                                    OPERATOR_ACTIONS.CALLER.eq(PAYMENTS.CALLER),
+                                    OPERATOR_ACTIONS.PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID),
+                                    OPERATOR_ACTIONS.ACTION.eq(Kind.WITHDRAW_LINE.word())),
                             link(
                                     List.of(REFUND_JOBS),
                                     JOIN_REFUND_TO_PAYMENT,
@@ -127,9 +140,14 @@ public final class PersonalContent {
                             link(
                                     List.of(BATCHES, BATCH_VERDICTS),
                                     paymentMatches(BATCHES.CALLER, BATCH_VERDICTS.PAYMENT_ID),
-                                    BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
-                                    BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
-                                    BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE)),
+                                    JOIN_LINE_TO_BATCH),
+                            // The payment may have been registered under another id after the line was checked.
+                            link(
+                                    List.of(BATCH_VERDICTS, BATCHES),
+                                    BATCH_VERDICTS.PROVIDER_PAYMENT_ID.eq(PAYMENTS.PROVIDER_PAYMENT_ID),
+                                    BATCH_VERDICTS.PROVIDER.eq(PAYMENTS.PROVIDER),
+                                    BATCHES.CALLER.eq(PAYMENTS.CALLER),
+                                    JOIN_LINE_TO_BATCH),
                             // The check of a batch stores no payment id for a duplicate or malformed line, so such a
                             // line is linked by its operation key.
                             link(
@@ -143,10 +161,8 @@ public final class PersonalContent {
                                     List.of(PAYMENTS, BATCHES, BATCH_VERDICTS),
                                     DSL.and(
                                             BATCHES.CALLER.eq(PAYMENTS.CALLER),
-                                            BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID),
-                                            BATCH_VERDICTS.PAYMENT_ID.isNull(),
-                                            BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID),
-                                            BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE),
+                                            JOIN_LINE_TO_BATCH,
+                                            BATCH_VERDICTS.PROVIDER_PAYMENT_ID.isNull(),
                                             batchLineHasCell(PAYMENTS.PAYMENT_ID)
                                                     .or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
                                     false))),
@@ -175,31 +191,114 @@ public final class PersonalContent {
         record UnknownPayment() implements ErasureResult {}
     }
 
-    /** Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat. */
+    /**
+     * Erases all text about the payment and writes the audit log, in one transaction. Safe to repeat.
+     *
+     * @param paymentId the id under which the payment is registered. For a payment that only batch lines know, it may also be the
+     *     provider's id or the lines' order number
+     */
     public ErasureResult erase(String caller, String paymentId, String operator, String reason) {
-        Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
         return transactions.run(sql -> {
             // The lock keeps anyone from adding a refund or an operator's decision to the payment until the commit.
-            if (LockedPayment.lock(sql, caller, paymentId) == null) {
-                return TransactionResult.rollBack(new ErasureResult.UnknownPayment());
-            }
-            if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
-                return TransactionResult.rollBack(new ErasureResult.InUse());
-            }
-            int rows = 0;
-            for (ErasableTable erasable : ERASABLE_TABLES) {
-                for (Link link : erasable.links()) {
-                    List<Record> linked = erasable.findUnerasedRows(sql, link, isThisPayment);
-                    if (linked.stream().anyMatch(row -> row.get(IN_USE_COLUMN, Boolean.class))) {
-                        return TransactionResult.rollBack(new ErasureResult.InUse());
-                    }
-                    rows += erasable.erase(sql, linked);
-                }
+            ErasureResult result = LockedPayment.lock(sql, caller, paymentId) == null
+                    ? eraseUnregistered(sql, caller, paymentId)
+                    : eraseRegistered(sql, caller, paymentId);
+            if (!(result instanceof ErasureResult.Erased)) {
+                return TransactionResult.rollBack(result);
             }
             var about = new ActionTarget(caller, null, paymentId, null);
             OperatorActions.record(sql, new Action(operator, Kind.ERASE_PAYMENT, about, null, reason));
-            return TransactionResult.commit(new ErasureResult.Erased(rows));
+            return TransactionResult.commit(result);
         });
+    }
+
+    private static ErasureResult eraseRegistered(DSLContext sql, String caller, String paymentId) {
+        Condition isThisPayment = paymentMatches(DSL.val(caller), DSL.val(paymentId));
+        if (sql.fetchExists(PAYMENTS, isThisPayment, PAYMENT_TEXT_IS_STILL_NEEDED)) {
+            return new ErasureResult.InUse();
+        }
+        return eraseAll(
+                sql,
+                ERASABLE_TABLES.stream()
+                        .flatMap(erasable -> erasable.links().stream()
+                                .map(link -> new Rows(
+                                        erasable, link.via(), link.on().and(isThisPayment))))
+                        .toList());
+    }
+
+    /** A line that was withdrawn, refused or cancelled before its turn has registered no payment, but still names its customer. */
+    private static ErasureResult eraseUnregistered(DSLContext sql, String caller, String id) {
+        Condition isCallersLine = JOIN_LINE_TO_BATCH.and(BATCHES.CALLER.eq(caller));
+        Set<String> ids = new HashSet<>(Set.of(id));
+        boolean isListed = false;
+        for (Condition namesIt : List.of(
+                BATCH_VERDICTS.PAYMENT_ID.eq(id),
+                BATCH_VERDICTS.PROVIDER_PAYMENT_ID.eq(id),
+                BATCH_LINES.ORDER_NUMBER.in(id, "#" + id))) {
+            for (var line : sql.select(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.PROVIDER_PAYMENT_ID)
+                    .from(BATCH_LINES, BATCH_VERDICTS, BATCHES)
+                    .where(isCallersLine, namesIt)
+                    .fetch()) {
+                isListed = true;
+                Stream.of(line.value1(), line.value2()).filter(Objects::nonNull).forEach(ids::add);
+            }
+        }
+        // Erasing only the lines of a registered payment would report success, and leave the text of its refunds.
+        if (sql.fetchExists(PAYMENTS, PAYMENTS.CALLER.eq(caller), PAYMENTS.PAYMENT_ID.in(ids))
+                || sql.fetchExists(PAYMENTS, PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller))) {
+            return new ErasureResult.UnknownPayment();
+        }
+        ErasableTable lines = erasable(BATCH_LINES);
+        Condition hasIdInCell =
+                DSL.or(ids.stream().map(it -> batchLineHasCell(DSL.val(it))).toList());
+        ErasureResult result = eraseAll(
+                sql,
+                List.of(
+                        new Rows(
+                                lines,
+                                List.of(BATCHES, BATCH_VERDICTS),
+                                isCallersLine.and(BATCH_VERDICTS
+                                        .PAYMENT_ID
+                                        .in(ids)
+                                        .or(BATCH_VERDICTS.PROVIDER_PAYMENT_ID.in(ids)))),
+                        new Rows(
+                                lines,
+                                List.of(BATCHES, BATCH_VERDICTS),
+                                DSL.and(
+                                        isCallersLine,
+                                        BATCH_VERDICTS.PROVIDER_PAYMENT_ID.isNull(),
+                                        hasIdInCell.or(BATCH_LINES.ORDER_NUMBER.in(id, "#" + id)))),
+                        new Rows(
+                                erasable(OPERATOR_ACTIONS),
+                                List.of(),
+                                DSL.and(
+                                        OPERATOR_ACTIONS.CALLER.eq(caller),
+                                        OPERATOR_ACTIONS.PAYMENT_ID.in(ids),
+                                        OPERATOR_ACTIONS.ACTION.eq(Kind.WITHDRAW_LINE.word())))));
+        return !isListed && result.equals(new ErasureResult.Erased(0)) ? new ErasureResult.UnknownPayment() : result;
+    }
+
+    private static ErasableTable erasable(Table<?> table) {
+        return ERASABLE_TABLES.stream()
+                .filter(erasable -> erasable.table().equals(table))
+                .findAny()
+                .orElseThrow();
+    }
+
+    /** The rows of a table that match {@code filter}, joined in this order to the tables {@code via}. */
+    private record Rows(ErasableTable of, List<Table<?>> via, Condition filter) {}
+
+    /** The transaction must be rolled back if the result is {@link ErasureResult.InUse}. */
+    private static ErasureResult eraseAll(DSLContext sql, List<Rows> selections) {
+        int erased = 0;
+        for (Rows rows : selections) {
+            List<Record> found = rows.of().findUnerasedRows(sql, rows.via(), rows.filter());
+            if (found.stream().anyMatch(row -> row.get(IN_USE_COLUMN, Boolean.class))) {
+                return new ErasureResult.InUse();
+            }
+            erased += rows.of().erase(sql, found);
+        }
+        return new ErasureResult.Erased(erased);
     }
 
     /**
@@ -269,12 +368,12 @@ public final class PersonalContent {
          * stores its lines without the payment's lock, and a line that is erased before it has become a refund would stop its batch for
          * good.
          */
-        List<Record> findUnerasedRows(DSLContext sql, Link link, Condition filter) {
+        List<Record> findUnerasedRows(DSLContext sql, List<Table<?>> via, Condition filter) {
             return sql.select(primaryKeyColumns())
                     .select(DSL.when(isInUse, true).otherwise(false).as(IN_USE_COLUMN))
                     .hint("STRAIGHT_JOIN")
-                    .from(Stream.concat(link.via().stream(), Stream.of(table)).toList())
-                    .where(link.on(), filter, contentSinceColumn().isNotNull())
+                    .from(Stream.concat(via.stream(), Stream.of(table)).toList())
+                    .where(filter, contentSinceColumn().isNotNull())
                     .fetch();
         }
 

@@ -122,6 +122,11 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
                 sql -> visiblePayments(SearchText.paymentsMatching(sql, text, SearchText.possibleIds(sql, text))));
     }
 
+    /** The ids that a searched text may mean, such as {@code order-1001} for {@code #1001}. No such refund or payment need exist. */
+    public Set<String> possibleIds(String text) {
+        return transactions.read(sql -> SearchText.possibleIds(sql, text));
+    }
+
     private static List<StoredPayment> visiblePayments(List<PaymentsRecord> found) {
         return found.stream()
                 .filter(payment -> VisibleCallers.isVisible(payment.getCaller()))

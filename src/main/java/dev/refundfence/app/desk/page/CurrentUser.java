@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.review.Reviews;
@@ -149,6 +150,10 @@ public record CurrentUser(String name, List<String> roles, ZoneId zone, Instant 
 
     public String paymentLink(String caller, String paymentId) {
         return "/desk/payment?caller=" + encode(caller) + "&id=" + encode(paymentId);
+    }
+
+    public String lineLink(FoundLine.Position position) {
+        return "/desk/batch/line?id=" + position.batchId() + "&line=" + position.line();
     }
 
     /** The page on which the inbox entry is dealt with: that of its approval, of its refund, or of its payment. */

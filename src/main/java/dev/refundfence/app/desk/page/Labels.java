@@ -2,6 +2,7 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
@@ -87,6 +88,14 @@ public final class Labels {
     /** An inbox entry's name: its refund's operation key, or else a text that names its payment. */
     public static String itemName(OpenReview item) {
         return Objects.requireNonNullElse(item.operationKey(), message("common.about_payment", item.paymentId()));
+    }
+
+    /** A batch line's order number and customer, or else its key, or else its number. */
+    public static String lineName(FoundLine found) {
+        LineResult line = found.line();
+        return Objects.requireNonNullElse(
+                found.name() == null ? line.key() : found.name(),
+                message("line.title", line.number(), found.batch().id()));
     }
 
     /** Whether the id is a placeholder that we made up, because the provider's own id of the refund is unknown. */

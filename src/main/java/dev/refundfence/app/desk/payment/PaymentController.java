@@ -1,5 +1,9 @@
 package dev.refundfence.app.desk.payment;
 
+import dev.refundfence.app.desk.refund.LineSummary;
+import dev.refundfence.engine.report.RefundDetails;
+import dev.refundfence.app.desk.page.RefundNames;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.BarPart;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
@@ -62,6 +66,7 @@ class PaymentController {
     private final PaymentQueries payments;
     private final Payments balances;
     private final RefundSearch refunds;
+    private final LineSearch lines;
     private final Resolutions resolutions;
     private final ReviewService service;
     private final Registrations registrations;
@@ -71,6 +76,7 @@ class PaymentController {
             PaymentQueries payments,
             Payments balances,
             RefundSearch refunds,
+            LineSearch lines,
             Resolutions resolutions,
             ReviewService service,
             Registrations registrations,
@@ -82,6 +88,7 @@ class PaymentController {
         this.payments = payments;
         this.balances = balances;
         this.refunds = refunds;
+        this.lines = lines;
     }
 
     /** {@code suggest} is the amount in minor units that the form for a new refund starts with, instead of all that is left. */
@@ -92,12 +99,14 @@ class PaymentController {
             @RequestParam String caller,
             @RequestParam String id,
             @RequestParam(defaultValue = "") String after,
-            @RequestParam @Nullable Long suggest) {
+            @RequestParam @Nullable Long suggest,
+            CurrentUser user) {
         return page(
                 paymentSubject(caller, id),
                 ListFilters.of(Map.of("after", after), List.of("after")).after(),
                 DecisionForm.EMPTY,
-                suggest);
+                suggest,
+                user);
     }
 
     @PostMapping("/desk/payment/decide")
@@ -119,21 +128,25 @@ class PaymentController {
             DecisionForm.flashSaved(redirect, outcome);
             return new ModelAndView("redirect:" + user.paymentLink(caller, id));
         } catch (ProblemException refused) {
-            return DecisionForm.withRefusal(page(payment, null, form, null), refused, user);
+            return DecisionForm.withRefusal(page(payment, null, form, null, user), refused, user);
         }
     }
 
     private ModelAndView page(
-            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor) {
+            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor, CurrentUser user) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
         if (reviewState == null) {
             throw notFound();
         }
+        // Lines before refunds, so that a line that becomes a refund in between is not missing from both.
+        LineSearch.Matches batchLines = lines.ofPayment(payment.caller(), payment.paymentId());
         PaymentQueries.Details details = detailsOrThrow(payment);
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
+        List<RefundDetails.Refund> listed =
+                ours.items().stream().map(RefundQueries.RefundWithExtras::refund).toList();
         ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
         List<StoredCase> cases = reviewState.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
@@ -175,11 +188,14 @@ class PaymentController {
                 .addObject("decisions", Timeline.decisions(details.resolutions()))
                 .addObject("proposed", proposed)
                 .addObject("form", form.withChoiceClearedIfOutdated(reviewState))
+                .addObject("refunds", listed)
+                .addObject("names", RefundNames.ofRefunds(lines, listed))
                 .addObject(
-                        "refunds",
-                        ours.items().stream()
-                                .map(RefundQueries.RefundWithExtras::refund)
-                                .toList())
+                        "lines",
+                        batchLines.lines().stream().filter(line -> line.refund() == null).toList())
+                .addObject("hasAllLines", batchLines.isComplete())
+                .addObject("waitingLines", batchLines.waiting())
+                .addObject("waitingSummary", LineSummary.ofWaiting(batchLines.waiting(), user))
                 .addObject("first", query.toUrl("/desk/payment"))
                 .addObject("isFirst", after == null)
                 .addObject(

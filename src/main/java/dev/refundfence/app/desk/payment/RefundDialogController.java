@@ -80,7 +80,7 @@ class RefundDialogController {
             CurrentUser user,
             RedirectAttributes redirect) {
         RefundForm.requireOwnKey(key);
-        ModelAndView page = paymentPage.show(caller, id, "", null);
+        ModelAndView page = paymentPage.show(caller, id, "", null, user);
         var stored = (StoredPayment) Objects.requireNonNull(page.getModel().get("stored"));
         String currency = stored.payment().captured().currency();
         long minor;

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk.refund;
 
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.ProposalView;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -19,14 +20,17 @@ import org.springframework.web.servlet.ModelAndView;
 public final class RefundPage {
 
     private final RefundViewModels views;
+    private final LineSearch lines;
     private final RefundsProperties properties;
     private final String namespace;
 
     RefundPage(
             RefundViewModels views,
+            LineSearch lines,
             RefundsProperties properties,
             @Value("${spring.temporal.namespace}") String namespace) {
         this.views = views;
+        this.lines = lines;
         this.properties = properties;
         this.namespace = namespace;
     }
@@ -34,9 +38,14 @@ public final class RefundPage {
     /** {@code seen} is the time of the newest timeline event that the user saw before, or null. Later events are marked as new. */
     public ModelAndView of(RefundViewModel view, DecisionForm form, @Nullable Instant seen, CurrentUser user) {
         ResolutionRow proposal = view.proposal();
+        RefundKey key = view.refund().key();
         return new ModelAndView("refund")
                 .addObject("view", view)
                 .addObject("summary", RefundSummary.of(view, user))
+                .addObject("origin", lines.origins(List.of(key)).get(key))
+                .addObject(
+                        "waitingLines",
+                        lines.ofPayment(key.caller(), view.refund().paymentId()).waiting())
                 .addObject("choices", RefundChoices.of(view, user))
                 .addObject("form", form)
                 .addObject("proposed", proposal == null ? null : ProposalView.of(proposal, view.standing()))
@@ -44,7 +53,7 @@ public final class RefundPage {
                 .addObject("dashboard", views.dashboardUrl(view))
                 .addObject(
                         "workflow",
-                        hasWorkflow(view.refund()) ? workflowUrl(view.refund().key()) : null)
+                        hasWorkflow(view.refund()) ? workflowUrl(key) : null)
                 .addObject("poll", "/desk/refund/news" + view.queryString() + "&seen=" + view.newestEventAt());
     }
 

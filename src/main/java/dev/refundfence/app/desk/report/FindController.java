@@ -1,5 +1,9 @@
 package dev.refundfence.app.desk.report;
 
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.app.desk.page.RefundNames;
+import dev.refundfence.engine.batch.FoundLine;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DayRange;
@@ -40,7 +44,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Finds refunds and payments, adds them up and exports them. The searched text may be personal, so the form posts it as {@code q}, and every
+ * Finds refunds, payments and batch lines, and adds up and exports the refunds. The searched text may be personal, so the form posts it as {@code q}, and every
  * address carries it encrypted, as {@code search}. A link may give an id as {@code q}.
  */
 @Controller
@@ -62,8 +66,8 @@ public class FindController {
             "zone",
             "after",
             "sums");
-    // Leaves out e-mail addresses and whole names, which must not get into the address of the look-up.
-    private static final Pattern MAY_BE_PROVIDER_ID = Pattern.compile("[\\w/:-]+");
+    // Leaves out email addresses and names, which must not get into the URL of the lookup.
+    private static final Pattern MAY_BE_PROVIDER_ID = Pattern.compile("(?=.*[\\d_])[\\w/:-]+");
     private static final List<String> CSV_COLUMNS = List.of(
             "caller",
             "operation_key",
@@ -82,11 +86,13 @@ public class FindController {
             "reason");
 
     private final RefundSearch search;
+    private final LineSearch lines;
     private final Providers providers;
     private final CsvExports exports;
     private final SearchTokens tokens;
 
-    FindController(RefundSearch search, Providers providers, CsvExports exports, SearchTokens tokens) {
+    FindController(RefundSearch search, LineSearch lines, Providers providers, CsvExports exports, SearchTokens tokens) {
+        this.lines = lines;
         this.tokens = tokens;
         this.search = search;
         this.providers = providers;
@@ -157,8 +163,13 @@ public class FindController {
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
         List<StoredPayment> payments = text == null || after != null ? List.of() : search.paymentsMatchingText(text);
+        List<RefundDetails.Refund> refunds =
+                page.items().stream().map(RefundWithExtras::refund).toList();
+        LineSearch.Matches matches =
+                text == null || after != null ? LineSearch.Matches.NONE : lines.search(text, search.possibleIds(text));
+        List<FoundLine> otherLines = withoutListedRefunds(matches.lines(), refunds);
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
-        String onlyMatch = isOnlyText && next == null ? linkToOnlyMatch(payments, page.items(), user) : null;
+        String onlyMatch = isOnlyText && next == null && matches.isComplete() ? linkToOnlyMatch(payments, refunds, otherLines, user) : null;
         if (onlyMatch != null) {
             return new ModelAndView("redirect:" + onlyMatch);
         }
@@ -179,9 +190,10 @@ public class FindController {
                                 && !periodLinks(user).containsValue(query.toUrl(PATH)))
                 .addAttribute("providers", providers.names())
                 .addAttribute("callers", search.callers())
-                .addAttribute(
-                        "refunds",
-                        page.items().stream().map(RefundWithExtras::refund).toList())
+                .addAttribute("lines", otherLines)
+                .addAttribute("hasAllLines", matches.isComplete())
+                .addAttribute("refunds", refunds)
+                .addAttribute("names", RefundNames.ofRefunds(lines, refunds))
                 .addAttribute(
                         "reasons",
                         page.items().stream()
@@ -212,14 +224,24 @@ public class FindController {
         return token == null ? null : tokens.decrypt(token, user);
     }
 
+    private static List<FoundLine> withoutListedRefunds(List<FoundLine> found, List<RefundDetails.Refund> refunds) {
+        List<RefundKey> listed = refunds.stream().map(RefundDetails.Refund::key).toList();
+        return found.stream()
+                .filter(line -> line.refund() == null || !listed.contains(line.refund().key()))
+                .toList();
+    }
+
     /**
-     * Null unless all matches belong to one payment. The link is to that payment's page, or to the refund's page if the text has found one
-     * refund and not its payment, as a bank reference does.
+     * Null unless all matches belong to one payment. The link is to that payment's page, or to the page of a refund or a batch line if the
+     * text has found only that, as a bank reference or an email address does.
      */
     private static @Nullable String linkToOnlyMatch(
-            List<StoredPayment> payments, List<RefundWithExtras> refunds, CurrentUser user) {
-        if (payments.isEmpty() && refunds.size() == 1) {
-            RefundDetails.Refund refund = refunds.getFirst().refund();
+            List<StoredPayment> payments, List<RefundDetails.Refund> refunds, List<FoundLine> lines, CurrentUser user) {
+        if (payments.isEmpty() && refunds.isEmpty()) {
+            return lines.size() == 1 ? user.lineLink(lines.getFirst().position()) : null;
+        }
+        if (payments.isEmpty() && lines.isEmpty() && refunds.size() == 1) {
+            RefundDetails.Refund refund = refunds.getFirst();
             return user.refundLink(refund.caller(), refund.operationKey());
         }
         List<String> links = Stream.concat(
@@ -228,11 +250,15 @@ public class FindController {
                                 .map(payment ->
                                         user.paymentLink(payment.caller().value(), payment.paymentId())),
                         refunds.stream()
-                                .map(RefundWithExtras::refund)
                                 .map(refund -> user.paymentLink(refund.caller(), refund.paymentId())))
                 .distinct()
                 .toList();
-        return links.size() == 1 ? links.getFirst() : null;
+        boolean hasLineOfOtherPayment = lines.stream().anyMatch(found -> {
+            String paymentId = found.line().paymentId();
+            return paymentId == null
+                    || !links.contains(user.paymentLink(found.batch().caller().value(), paymentId));
+        });
+        return links.size() == 1 && !hasLineOfOtherPayment ? links.getFirst() : null;
     }
 
     @GetMapping(PATH + ".csv")

@@ -2,6 +2,8 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.desk.page.RefundNames;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundChoices;
@@ -70,13 +72,16 @@ public final class BulkForms {
     private final Reviews reviews;
     private final UndeliveredEvents events;
     private final RefundViewModels views;
+    private final LineSearch lines;
 
     BulkForms(
             WorkList workList,
             ReviewService service,
             Reviews reviews,
             UndeliveredEvents events,
-            RefundViewModels views) {
+            RefundViewModels views,
+            LineSearch lines) {
+        this.lines = lines;
         this.views = views;
         this.service = service;
         this.workList = workList;
@@ -202,8 +207,10 @@ public final class BulkForms {
     }
 
     private List<Row> followUpRows(String cause, CurrentUser user) {
-        return inboxEntries(cause).stream()
-                .map(item -> row("" + item.id(), item, item.caller() + " · " + Labels.provider(item.provider()), user))
+        List<OpenReview> items = inboxEntries(cause);
+        RefundNames names = RefundNames.ofInboxEntries(lines, items);
+        return items.stream()
+                .map(item -> row("" + item.id(), item, names, item.caller() + " · " + Labels.provider(item.provider()), user))
                 .toList();
     }
 
@@ -235,6 +242,7 @@ public final class BulkForms {
         List<OpenReview> items = inboxEntries(cause, batch).stream()
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
+        RefundNames names = RefundNames.ofInboxEntries(lines, items);
         boolean isPossibleDuplicate = cause.equals(ReviewReason.POSSIBLE_DUPLICATE.word());
         Map<Subject, String> details = pendingReasons(items);
         List<Row> rows = new ArrayList<>();
@@ -246,6 +254,7 @@ public final class BulkForms {
             rows.add(row(
                             item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
                             item,
+                            names,
                             item.caller() + " · " + Labels.provider(item.provider()),
                             user)
                     .withFacts(
@@ -303,6 +312,7 @@ public final class BulkForms {
         Map<Long, OpenReview> items = new HashMap<>();
         inboxEntries(OpenReview.PROPOSED).forEach(item -> items.put(item.awaitingApproval(), item));
         Map<Subject, ReviewState> reviewStates = service.reviewStates(List.copyOf(items.values()));
+        RefundNames names = RefundNames.ofInboxEntries(lines, List.copyOf(items.values()));
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
@@ -329,7 +339,7 @@ public final class BulkForms {
                     state != null && resolution == Resolution.BOTH_OWED ? externalMoney(item, state, user) : List.of();
             String warning =
                     needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, external);
-            rows.add(row(value, item, detail, user).withFacts(warning, "", external));
+            rows.add(row(value, item, names, detail, user).withFacts(warning, "", external));
         }
         return rows;
     }
@@ -375,10 +385,10 @@ public final class BulkForms {
         return batch == null ? inboxEntries(cause) : workList.reviewsOfBatch(batch, cause, MAX_ROWS);
     }
 
-    private static Row row(String value, OpenReview item, String detail, CurrentUser user) {
+    private static Row row(String value, OpenReview item, RefundNames names, String detail, CurrentUser user) {
         return new Row(
                 value,
-                Labels.itemName(item),
+                Objects.requireNonNullElse(names.find(item.caller(), item.operationKey()), Labels.itemName(item)),
                 user.inboxItemLink(item),
                 detail,
                 new Money(item.amountMinor(), item.currency()),

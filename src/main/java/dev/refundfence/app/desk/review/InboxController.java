@@ -2,6 +2,8 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.app.desk.page.RefundNames;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
 import dev.refundfence.app.desk.refund.RefundPageController;
@@ -42,9 +44,11 @@ public class InboxController {
     private final Reviews reviews;
     private final HeldRefunds heldRefunds;
     private final MenuCount menuCount;
+    private final LineSearch lines;
     private final RefundsOfDay refundsOfDay;
 
-    InboxController(Inbox inbox, WorkList workList, Reviews reviews, HeldRefunds heldRefunds, MenuCount menuCount) {
+    InboxController(Inbox inbox, WorkList workList, Reviews reviews, HeldRefunds heldRefunds, MenuCount menuCount, LineSearch lines) {
+        this.lines = lines;
         this.inbox = inbox;
         this.workList = workList;
         this.reviews = reviews;
@@ -87,6 +91,7 @@ public class InboxController {
                 .collect(Collectors.groupingBy(LowBalance::provider, TreeMap::new, Collectors.toList()));
 
         model.addAttribute("items", items)
+                .addAttribute("names", RefundNames.ofInboxEntries(lines, items))
                 .addAttribute(
                         "own",
                         reviews.proposals(proposals).stream()

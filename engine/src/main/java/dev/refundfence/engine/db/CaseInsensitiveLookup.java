@@ -1,4 +1,4 @@
-package dev.refundfence.engine.report;
+package dev.refundfence.engine.db;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Example: the text is {@code ab-7}. The first id from {@code AB-7} on is {@code Ab-9}. The next possible spelling is {@code aB-7}, and
  * the first id from there on is {@code ab-7}. No spelling sorts after that one, so two index reads have found the only match.
  */
-final class CaseInsensitiveLookup {
+public final class CaseInsensitiveLookup {
 
     // A safety limit. It is reached only if very many stored ids differ from the text in little but their case.
     private static final int MAX_READS = 100;
@@ -26,7 +26,7 @@ final class CaseInsensitiveLookup {
      * The values of {@code column} that equal {@code text} in any case. An index must begin with the columns that
      * {@code prefix} fixes, followed by {@code column}.
      */
-    static Set<String> findIgnoringCase(DSLContext sql, TableField<?, String> column, Condition prefix, String text) {
+    public static Set<String> findIgnoringCase(DSLContext sql, TableField<?, String> column, Condition prefix, String text) {
         Set<String> found = new HashSet<>();
         String from = upperCase(text);
         for (int reads = 0; from != null && reads < MAX_READS; reads++) {

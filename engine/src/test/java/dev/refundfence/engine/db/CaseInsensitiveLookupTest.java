@@ -1,4 +1,4 @@
-package dev.refundfence.engine.report;
+package dev.refundfence.engine.db;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
