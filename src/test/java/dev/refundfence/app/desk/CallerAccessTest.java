@@ -76,6 +76,9 @@ class CallerAccessTest {
             GET /desk/batch.csv?id=$batch
             GET /desk/batch/progress?id=$running&seen=x
             GET /desk/batch/lines?id=$batch
+            GET /desk/batch/line?id=$waiting&line=1
+            POST /desk/batch/line/withdraw id=$waiting&line=1&reason=r
+            GET /desk/find?q=$customer
             GET /desk/batch/cancel?id=$batch
             POST /desk/batch/approve id=$batch&digest=$digest
             POST /desk/batch/pause id=$running
@@ -298,6 +301,11 @@ class CallerAccessTest {
                 case "paused" ->
                     upload(
                             "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
+                case "waiting" -> "" + new SampleBatch(store).line("ticket-" + review, payment, "", "").start();
+                case "customer" -> {
+                    new SampleBatch(store).line("ticket-" + review, payment, "", "jane" + review).start();
+                    yield "jane" + review;
+                }
                 case "pausedAt" -> "2020-01-01T00:00:00Z";
                 default -> throw new IllegalArgumentException(name);
             };

@@ -132,6 +132,21 @@ class RecoveryPagesTest {
     }
 
     @Test
+    void withdrawal_is_rejected_with_a_clear_page() {
+        long batch = new SampleBatch(desk.store)
+                .line("ticket-1", desk.store.payment(), "#1001", "jane@example.com")
+                .start();
+        setState("cause = 'operator'");
+        Visitor ann = new Visitor(desk).logIn("ann");
+
+        Visitor.Reply reply = ann.post("/desk/batch/line/withdraw", "id=" + batch + "&line=1&reason=voucher");
+
+        assertThat(reply.status()).isEqualTo(503);
+        assertThat(reply.body()).contains("This change was not saved");
+        assertThat(ann.get("/desk/batch/line?id=" + batch + "&line=1").body()).contains("Waiting in a batch");
+    }
+
+    @Test
     void data_loss_reviews_are_sent_in_bulk() {
         long refund = desk.store.accepted();
         setState("cause = 'commit_missing'");

@@ -36,7 +36,7 @@ public record FoundLine(
         PAUSED,
         /** The batch has not been started. */
         NOT_APPROVED,
-        /** Another line with the same key answers for this one: that of a newer file, one that waits, or the first in this file. */
+        /** Another line with the same key answers for this one: that of a newer file, or the first in this file. */
         REPLACED,
         /** The batch was cancelled before the line's turn. */
         CANCELLED,

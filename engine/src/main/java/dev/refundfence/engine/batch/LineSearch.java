@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import java.time.Instant;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -248,11 +249,10 @@ public record LineSearch(Transactions transactions) {
     }
 
     /** A line of a started batch that has a certain key. */
-    private record Listing(Position position, boolean isWaiting) {
+    private record Listing(Position position, Instant startedAt, boolean isWaiting) {
 
-        /** The greatest answers for the key: one that waits, or else the first line of the newest file. */
-        static final Comparator<Listing> RANK = Comparator.comparing(Listing::isWaiting)
-                .thenComparingLong(it -> it.position().batchId())
+        /** The greatest answers for the key: the first line of the batch that was started last. */
+        static final Comparator<Listing> RANK = Comparator.comparing(Listing::startedAt)
                 .thenComparingInt(it -> -it.position().line());
     }
 
@@ -262,7 +262,7 @@ public record LineSearch(Transactions transactions) {
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
         var isWaiting = DSL.field(BATCH_VERDICTS.WAITING_AT.isNotNull().and(BATCHES.STATE.ne(BatchState.CANCELLED)));
         Map<String, Listing> current = new HashMap<>();
-        for (Record row : sql.select(BATCH_LINES.OPERATION_KEY, BATCH_LINES.BATCH_ID, BATCH_LINES.LINE, isWaiting)
+        for (Record row : sql.select(BATCH_LINES.OPERATION_KEY, BATCH_LINES.BATCH_ID, BATCH_LINES.LINE, BATCHES.STARTED_AT, isWaiting)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
@@ -274,7 +274,7 @@ public record LineSearch(Transactions transactions) {
             var position = new Position(row.get(BATCH_LINES.BATCH_ID), row.get(BATCH_LINES.LINE));
             current.merge(
                     row.get(BATCH_LINES.OPERATION_KEY),
-                    new Listing(position, row.get(isWaiting)),
+                    new Listing(position, row.get(BATCHES.STARTED_AT), row.get(isWaiting)),
                     BinaryOperator.maxBy(Listing.RANK));
         }
         return current;
@@ -293,10 +293,10 @@ public record LineSearch(Transactions transactions) {
                 status = Status.WITHDRAWN;
             } else if (own != null && (replacement == null || !SuccessorKeys.hasEndedUnpaid(own))) {
                 status = Status.REQUESTED;
-            } else if (refund == null && isWaiting()) {
-                status = batch.getState() == BatchState.PAUSED ? Status.PAUSED : Status.WAITING;
             } else if (replacement != null) {
                 status = Status.REPLACED;
+            } else if (refund == null && isWaiting()) {
+                status = batch.getState() == BatchState.PAUSED ? Status.PAUSED : Status.WAITING;
             } else {
                 status = statusWithoutRefund(isKeyTaken);
             }
@@ -330,7 +330,7 @@ public record LineSearch(Transactions transactions) {
         private boolean isReplacedBy(Listing current) {
             return current.position().batchId() == batch.getId()
                     ? row.verdict() == LineVerdict.DUPLICATE
-                    : current.isWaiting() || current.position().batchId() > batch.getId();
+                    : current.isWaiting() || current.startedAt().isAfter(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt()));
         }
 
         private Status statusWithoutRefund(boolean isKeyTaken) {

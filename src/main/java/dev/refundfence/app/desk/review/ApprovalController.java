@@ -2,6 +2,9 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
+import dev.refundfence.engine.report.RefundDetails.Refund;
+import dev.refundfence.app.desk.page.RefundNames;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
@@ -41,8 +44,10 @@ class ApprovalController {
     private final ReviewService reviewService;
     private final RefundQueries refunds;
     private final HeldRefunds heldRefunds;
+    private final LineSearch lines;
 
-    ApprovalController(ReviewService reviewService, RefundQueries refunds, HeldRefunds heldRefunds) {
+    ApprovalController(ReviewService reviewService, RefundQueries refunds, HeldRefunds heldRefunds, LineSearch lines) {
+        this.lines = lines;
         this.reviewService = reviewService;
         this.refunds = refunds;
         this.heldRefunds = heldRefunds;
@@ -64,19 +69,16 @@ class ApprovalController {
             Notice.flashRefusal(redirect, message("approvals.not_waiting"));
             return "redirect:" + user.refundLink(caller, key);
         }
+        String paymentId = waiting.refund().paymentId();
+        List<Refund> earlier = refunds
+                .refundsPaidOrStillPayable(refund.caller(), paymentId, waiting.refund().amountMinor(), MAX_OTHER_REFUNDS)
+                .stream()
+                .filter(other -> !other.operationKey().equals(key))
+                .toList();
         model.addAttribute("it", waiting)
                 .addAttribute("own", waiting.isRequestedBy(user))
-                .addAttribute(
-                        "earlier",
-                        refunds
-                                .refundsPaidOrStillPayable(
-                                        refund.caller(),
-                                        waiting.refund().paymentId(),
-                                        waiting.refund().amountMinor(),
-                                        MAX_OTHER_REFUNDS)
-                                .stream()
-                                .filter(other -> !other.operationKey().equals(key))
-                                .toList());
+                .addAttribute("earlier", earlier)
+                .addAttribute("names", RefundNames.ofRefunds(lines, earlier));
         return "approval";
     }
 

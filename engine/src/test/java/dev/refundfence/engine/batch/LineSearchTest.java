@@ -1,0 +1,309 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.StoreFixture.ACCOUNT;
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.engine.StoreFixture.SHOP;
+import static dev.refundfence.engine.batch.BatchFixture.ANN;
+import static dev.refundfence.engine.batch.BatchFixture.BOB;
+import static dev.refundfence.engine.batch.BatchFixture.carrying;
+import static dev.refundfence.engine.batch.BatchFixture.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.batch.FoundLine.Position;
+import dev.refundfence.engine.batch.FoundLine.Status;
+import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.db.VisibleCallers;
+import dev.refundfence.engine.report.AuditLog;
+import dev.refundfence.engine.report.PersonalContent;
+import dev.refundfence.engine.report.PersonalContent.ErasureResult;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Lines are found until they are erased. No payment is registered before its line is submitted. */
+@Tag("service")
+@Tag("slow")
+@Tag("mariadb")
+class LineSearchTest {
+
+    private static final BatchLine JANE = line(1, 1_500, "#1001", "Jane.Doe@example.com");
+    private static final BatchLine JOHN = line(2, 1_500, "1002", "John Roe");
+
+    @AutoClose
+    private final BatchFixture fixture = new BatchFixture();
+
+    private final LineSearch search = new LineSearch(fixture.store.transactions);
+    private final Withdrawals withdrawals = new Withdrawals(fixture.store.transactions);
+
+    /** With no retention period, so that every row has expired. */
+    private final PersonalContent content = new PersonalContent(fixture.store.transactions, Duration.ZERO);
+
+    @Test
+    void finds_a_waiting_line_by_each_of_its_names() {
+        started(JANE, JOHN);
+
+        assertThat(List.of("#1001", "1001", "jane.doe@EXAMPLE.com", "jane", "K-1", "order-1", "Debit-1"))
+                .allSatisfy(text -> assertThat(keysFoundBy(text)).as(text).containsExactly("k-1"));
+        assertThat(keysFoundBy("#1002")).containsExactly("k-2");
+        assertThat(keysFoundBy("j")).containsExactly("k-1", "k-2");
+        assertThat(List.of("100", "order", "example.com", "%", "j_ne", "!", "\\"))
+                .allSatisfy(text -> assertThat(keysFoundBy(text)).as(text).isEmpty());
+        assertThat(search.search("2", Set.of("order-2")).lines()).hasSize(1);
+    }
+
+    @Test
+    void status_follows_the_batch() {
+        long id = checked(JANE);
+        assertThat(keysFoundBy("jane")).isEmpty();
+        assertThat(status(id, 1)).isEqualTo(Status.NOT_APPROVED);
+
+        fixture.start(id, BOB);
+        assertThat(status(id, 1)).isEqualTo(Status.WAITING);
+
+        fixture.batches.pause(id, ANN);
+        assertThat(status(id, 1)).isEqualTo(Status.PAUSED);
+
+        fixture.batches.resume(id, ANN);
+        fixture.runAndSend();
+        assertThat(search.search("jane", Set.of()).lines())
+                .extracting(FoundLine::refund)
+                .containsExactly(new FoundLine.Refund(key("k-1"), RefundState.SUCCEEDED));
+        assertThat(search.origins(List.of(key("k-1"), key("unknown"))).values())
+                .containsExactly(new LineSearch.Origin(new Position(id, 1), "#1001 · Jane.Doe@example.com"));
+    }
+
+    @Test
+    void says_why_a_line_is_not_paid() {
+        var sameAgain = new BatchLine.Parsed(4, List.of("order-1", "", ""), carrying("k-3", "order-1", "debit-1", 1_500L));
+        long id = started(JANE, JOHN, sameAgain, line(4, 99_000, "", ""), leftOut("debit-5"), JANE);
+
+        withdrawals.withdrawLine(id, 2, "ann", "voucher");
+        fixture.batches.cancel(id, ANN, "wrong file");
+
+        assertThat(IntStream.rangeClosed(1, 6).mapToObj(line -> status(id, line)))
+                .containsExactly(
+                        Status.CANCELLED,
+                        Status.WITHDRAWN,
+                        Status.NOT_CONFIRMED,
+                        Status.REFUSED,
+                        Status.LEFT_OUT,
+                        Status.REPLACED);
+    }
+
+    @Test
+    void wrong_file_points_to_the_corrected_one() {
+        long wrong = started(JANE);
+        fixture.batches.cancel(wrong, ANN, "wrong amount");
+        long corrected = started(line(1, 150, "", ""));
+
+        assertThat(search.search("jane", Set.of()).lines())
+                .extracting(FoundLine::replacedBy)
+                .containsExactly(new Position(corrected, 1));
+
+        fixture.runAndSend();
+
+        assertThat(status(wrong, 1)).as("1.50 has not paid 15.00").isEqualTo(Status.REPLACED);
+        assertThat(search.search("k-1", Set.of()).lines())
+                .extracting(FoundLine::position)
+                .containsExactly(new Position(corrected, 1));
+    }
+
+    @Test
+    void failed_line_waits_again_under_its_successor() {
+        long first = started(JANE);
+        fixture.runWithoutSends();
+        fixture.decline("k-1");
+        fixture.runWithoutSends();
+        assertThat(find(first, 1).refund()).isEqualTo(new FoundLine.Refund(key("k-1"), RefundState.FAILED));
+
+        long again = fixture.checkedAgain(first, ANN);
+        fixture.confirm(again, BOB);
+
+        assertThat(status(first, 1)).isEqualTo(Status.REPLACED);
+        assertThat(search.ofPayment(SHOP, "order-1").waiting())
+                .extracting(found -> found.line().key())
+                .containsExactly("k-1:again");
+    }
+
+    @Test
+    void refund_in_two_files_is_listed_once() {
+        started(JANE);
+        fixture.runAndSend();
+        started(JANE, JOHN);
+
+        assertThat(keysFoundBy("jane")).containsExactly("k-1");
+    }
+
+    @Test
+    void line_does_not_own_another_customers_key() {
+        started(JANE);
+        fixture.runAndSend();
+        var sameKey = new BatchLine.Parsed(2, JOHN.cells(), carrying("k-1", "order-2", "debit-2", 1_500L));
+
+        FoundLine john = find(started(sameKey), 1);
+
+        assertThat(john.status()).isEqualTo(Status.REFUSED);
+        assertThat(john.hasOwnKey()).isFalse();
+    }
+
+    @Test
+    void payment_registered_under_another_id_has_its_waiting_line() {
+        started(JANE, JOHN);
+
+        registerJanesPaymentAs("shop-77");
+
+        assertThat(search.ofPayment(SHOP, "shop-77").waiting())
+                .extracting(found -> found.line().key())
+                .containsExactly("k-1");
+    }
+
+    @Test
+    void other_callers_lines_are_hidden() {
+        long id = started(JANE);
+        fixture.runAndSend();
+
+        VisibleCallers.limitTo(Set.of("outlet"));
+        try {
+            assertThat(keysFoundBy("jane")).isEmpty();
+            assertThat(search.find(new Position(id, 1))).isEmpty();
+            assertThat(search.ofPayment(SHOP, "order-1").lines()).isEmpty();
+            assertThat(search.origins(List.of(key("k-1")))).isEmpty();
+        } finally {
+            VisibleCallers.reset();
+        }
+    }
+
+    @Test
+    void too_many_matches_keep_the_exact_one() {
+        started(IntStream.rangeClosed(1, 60)
+                .mapToObj(n -> line(n, 1_500, "", n == 60 ? "Li" : "Lisa " + n))
+                .toArray(BatchLine[]::new));
+
+        assertThat(search.search("li", Set.of()).isComplete()).isFalse();
+        assertThat(keysFoundBy("li")).hasSize(50).contains("k-60");
+    }
+
+    @Test
+    void erasure_removes_order_number_and_customer() {
+        started(JANE, JOHN);
+        fixture.runAndSend();
+
+        assertThat(erase("debit-1")).as("a registered payment has one id").isEqualTo(new ErasureResult.UnknownPayment());
+        assertThat(erase("1001")).isEqualTo(new ErasureResult.UnknownPayment());
+        assertThat(erase("order-1")).isInstanceOf(ErasureResult.Erased.class);
+
+        assertOnlyJaneIsErased();
+        assertThat(keysFoundBy("order-1")).containsExactly("k-1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"order-1", "debit-1", "1001"})
+    void erasure_covers_a_payment_that_was_never_registered(String id) {
+        long batch = started(JANE, JOHN, JANE, leftOut("debit-1"));
+        assertThat(erase(id)).isEqualTo(new ErasureResult.InUse());
+        withdrawals.withdrawLine(batch, 1, "ann", "Jane took a voucher");
+        fixture.runAndSend();
+        assertThat(fixture.store.payments.find(SHOP, "order-1")).isEmpty();
+
+        assertThat(content.erase("outlet", id, "bob", "ticket 4711")).isEqualTo(new ErasureResult.UnknownPayment());
+        assertThat(erase(id)).isEqualTo(new ErasureResult.Erased(4));
+
+        assertOnlyJaneIsErased();
+        assertThat(new AuditLog(fixture.store.transactions)
+                        .page(new AuditLog.Filter(null, "withdraw_line", null, null, null), null, 10))
+                .extracting(AuditLog.Entry::reason)
+                .containsExactly("[erased]");
+        assertThat(status(batch, 1)).isEqualTo(Status.WITHDRAWN);
+    }
+
+    @Test
+    void erasure_covers_a_payment_registered_later_under_another_id() {
+        fixture.batches.cancel(started(JANE, JOHN), ANN, "wrong file");
+        fixture.runWithoutSends();
+        registerJanesPaymentAs("shop-77");
+
+        assertThat(erase("shop-77")).isEqualTo(new ErasureResult.Erased(1));
+
+        assertOnlyJaneIsErased();
+    }
+
+    @Test
+    void retention_covers_a_payment_that_was_never_registered() {
+        long id = started(JANE);
+        content.eraseNextExpired();
+        assertThat(keysFoundBy("jane")).as("a waiting line is kept").containsExactly("k-1");
+
+        fixture.batches.cancel(id, ANN, "wrong file");
+        fixture.runWithoutSends();
+        content.eraseNextExpired();
+
+        assertThat(find(id, 1).name()).isNull();
+    }
+
+    private void assertOnlyJaneIsErased() {
+        String stored = fixture.store.transactions.read(
+                sql -> sql.fetch("SELECT * FROM batch_lines").formatCSV());
+        assertThat(stored).contains("John Roe", "1002").doesNotContain("Jane", "#1001");
+    }
+
+    private ErasureResult erase(String paymentId) {
+        return content.erase(SHOP.value(), paymentId, "bob", "ticket 4711");
+    }
+
+    private void registerJanesPaymentAs(String paymentId) {
+        var atProvider = new Payment.ProviderRef(LEDGER, ACCOUNT, "debit-1");
+        fixture.store.paymentIntake.register(new Payment(SHOP, paymentId, atProvider, new Money(10_000, "EUR")));
+    }
+
+    private static BatchLine line(int n, long minor, String orderNumber, String customer) {
+        return new BatchLine.Parsed(
+                n + 1,
+                List.of("order-" + n, orderNumber, customer),
+                carrying("k-" + n, "order-" + n, "debit-" + n, minor));
+    }
+
+    /** A failed attempt to pay, by Jane. */
+    private static BatchLine leftOut(String paymentId) {
+        return new BatchLine.LeftOut(9, List.of(paymentId, "", "Jane Doe"), "Status: failed");
+    }
+
+    private long checked(BatchLine... lines) {
+        var file = new BatchUploads.FileInfo(
+                SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
+        long id = new BatchUploads(fixture.store.transactions)
+                .upload(file, List.of(lines).iterator(), Sha256.hex(List.of(lines).toString()))
+                .batch()
+                .id();
+        fixture.checkUploads();
+        return id;
+    }
+
+    private long started(BatchLine... lines) {
+        long id = checked(lines);
+        assertThat(fixture.start(id, BOB)).isInstanceOf(Batches.Answer.Done.class);
+        return id;
+    }
+
+    private FoundLine find(long id, int line) {
+        return search.find(new Position(id, line)).orElseThrow();
+    }
+
+    private Status status(long id, int line) {
+        return find(id, line).status();
+    }
+
+    private List<String> keysFoundBy(String text) {
+        return search.search(text, Set.of()).lines().stream()
+                .map(found -> found.line().key())
+                .toList();
+    }
+}

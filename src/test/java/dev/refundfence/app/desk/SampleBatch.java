@@ -1,0 +1,85 @@
+package dev.refundfence.app.desk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Batch;
+import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.BatchProviders;
+import dev.refundfence.engine.batch.BatchRunner;
+import dev.refundfence.engine.batch.BatchUploads;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.intake.PaymentPreviews;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.engine.types.BatchState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds a batch of lines of 15.00 EUR, which Ann uploads and Bob approves. No line is submitted until {@link #submitLines}. */
+public final class SampleBatch {
+
+    private final StoreFixture store;
+    private final Batches batches;
+    private final List<BatchLine> lines = new ArrayList<>();
+
+    public SampleBatch(StoreFixture store) {
+        this.store = store;
+        this.batches = new Batches(store.transactions, StoreFixture.STAFF);
+    }
+
+    public SampleBatch line(String key, String payment, String orderNumber, String customer) {
+        var request = new BatchLine.Request(new OperationKey(key), payment, 1_500L, "EUR", null, null, Map.of());
+        lines.add(new BatchLine.Parsed(lines.size() + 2, List.of(payment, orderNumber, customer), request));
+        return this;
+    }
+
+    /** Uploads and checks the lines, and returns the batch's id. */
+    public long check() {
+        var file = new BatchUploads.FileInfo(
+                StoreFixture.SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
+        long id = new BatchUploads(store.transactions)
+                .upload(file, lines.iterator(), Sha256.hex(lines.toString()))
+                .batch()
+                .id();
+        while (batch(id).state() == BatchState.CHECKING) {
+            assertThat(runner().checkUploadedBatches()).isTrue();
+        }
+        return id;
+    }
+
+    /** Also approves the batch, without confirming any warning. */
+    public long start() {
+        long id = check();
+        assertThat(batches.start(id, Batches.Actor.operator("bob"), batch(id).digest(), Set.of()))
+                .isInstanceOf(Batches.Answer.Done.class);
+        return id;
+    }
+
+    public void submitLines() {
+        assertThat(runner().advanceStartedBatches()).isTrue();
+    }
+
+    private Batch batch(long id) {
+        return batches.find(id).orElseThrow();
+    }
+
+    private BatchRunner runner() {
+        var none = new Providers(Map.of());
+        var providers = new BatchProviders(
+                new PaymentPreviews(new Registrations(store.transactions, none), Runnable::run),
+                none,
+                new ProviderControls(store.transactions));
+        return new BatchRunner(
+                store.transactions,
+                StoreFixture.intake(store.transactions, StoreFixture::contract),
+                providers,
+                Duration.ZERO);
+    }
+}

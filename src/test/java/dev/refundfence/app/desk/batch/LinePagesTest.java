@@ -1,0 +1,204 @@
+package dev.refundfence.app.desk.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.desk.DeskClient;
+import dev.refundfence.app.desk.DeskClient.Page;
+import dev.refundfence.app.desk.DeskFixture;
+import dev.refundfence.app.desk.SampleBatch;
+import dev.refundfence.app.desk.Visitor;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.refund.Fence;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What support sees of a batch line. It has its own fixture, because it leaves running batches and open refunds. */
+@Tag("service")
+@Tag("slow")
+class LinePagesTest {
+
+    private static final String WITHDRAW = "/desk/batch/line/withdraw";
+    private static final Batches.Actor ANN = Batches.Actor.operator("ann");
+
+    private static DeskFixture desk;
+
+    private final StoreFixture store = desk.store;
+    private final Batches batches = desk.context.getBean(Batches.class);
+    private final DeskClient ann = desk.as("ann");
+
+    private final String payment = store.payment();
+    private final String key = "hashed-" + payment;
+    private final String email = "jane." + payment + "@example.com";
+    private final String name = "#A-" + payment + " · " + email;
+    private final SampleBatch file = new SampleBatch(store).line(key, payment, "#A-" + payment, email);
+
+    @BeforeAll
+    static void start() {
+        desk = new DeskFixture();
+    }
+
+    @AfterAll
+    static void stop() {
+        desk.close();
+    }
+
+    @Test
+    void only_match_opens_the_line() {
+        long id = file.start();
+        assertThat(search(email).text()).contains(name, "€15.00", "is approved. It has not been paid yet.");
+
+        batches.pause(id, ANN);
+        assertThat(search("A-" + payment).text()).contains("we have paused these refunds");
+
+        batches.cancel(id, ANN, "wrong file");
+        assertThat(search(key).text()).contains("was stopped before we sent it", "Withdraw this line");
+    }
+
+    @Test
+    void several_matches_are_listed_without_the_customer_in_any_url() {
+        file.line("second-" + key, store.payment(), "<b>7</b>", email).start();
+
+        Page found = search(email);
+
+        assertThat(found.select("a[href^=/desk/batch/line]").eachText()).containsExactly(name, "<b>7</b> · " + email);
+        assertThat(found.select(".empty, [href*=jane]")).isEmpty();
+        assertThat(search("Smith").select("[href*=Smith]")).isEmpty();
+    }
+
+    @Test
+    void payment_page_warns_of_a_waiting_line() {
+        file.start();
+
+        Page page = search(payment);
+
+        assertThat(page.text())
+                .contains("Payment " + payment, "What you can tell the customer", "Your refund of €15.00 is approved")
+                .contains("do not refund it by hand", name)
+                .doesNotContain("No refund of this payment");
+        String refundKey = page.select("input[name=key]").val();
+        assertThat(ann.open("/desk/payment/refund?caller=shop&id=" + payment + "&amount=15&key=" + refundKey)
+                        .text())
+                .contains("A batch will also refund €15.00");
+    }
+
+    @Test
+    void other_refund_of_the_payment_mentions_a_waiting_line() {
+        long refund = store.accepted(payment);
+        assertThat(ann.open(desk.page("refund", refund)).text()).doesNotContain("Another refund of");
+        store.cancels.cancel(desk.key(refund));
+
+        file.start();
+
+        assertThat(ann.open(desk.page("refund", refund)).text())
+                .contains("Another refund of €15.00 for this payment is approved");
+    }
+
+    @Test
+    void lists_name_a_refund_by_its_order_and_customer() {
+        file.start();
+        file.submitLines();
+        long refund = refundId();
+        store.toReview(store.claimed(refund));
+        String cause = store.rows.job(refund).getReviewReason().word();
+
+        for (String list : new String[] {"/desk", "/desk/find", "/desk/many?cause=" + cause, desk.paymentPage(refund)}) {
+            assertThat(ann.open(list).text()).as(list).contains(name).doesNotContain(key);
+        }
+        Page page = ann.open(desk.page("refund", refund));
+        assertThat(page.text()).contains("Refund " + name);
+        assertThat(page.select("title").text()).doesNotContain(email);
+    }
+
+    @Test
+    void withdrawal_is_in_the_audit_log() {
+        Page withdrawn = ann.open(pageOf(file.start(), 1)).send(WITHDRAW, "reason", "voucher for " + payment);
+
+        assertThat(withdrawn.text())
+                .contains("The line is withdrawn", "This refund was withdrawn")
+                .doesNotContain("Withdraw this line");
+        assertThat(ann.open("/desk/audit?action=withdraw_line").text()).contains("voucher for " + payment);
+        assertThat(search(payment).text()).contains("Withdrawn").doesNotContain("do not refund it by hand");
+    }
+
+    @Test
+    void line_of_a_preview_can_be_withdrawn() {
+        Page line = ann.open(pageOf(file.check(), 1));
+
+        assertThat(line.text()).contains("It has not been approved or paid", "Withdraw this line");
+        assertThat(line.send(WITHDRAW, "reason", "voucher").text()).contains("This refund was withdrawn");
+    }
+
+    @Test
+    void withdrawal_after_the_payout_is_too_late() {
+        Page waiting = ann.open(pageOf(file.start(), 1));
+        file.submitLines();
+        Fence fence = store.claimed(refundId());
+        store.conclude(fence, NextAction.SEND, StoreFixture.succeeded(fence));
+
+        assertThat(waiting.send(WITHDRAW, "reason", "voucher").text())
+                .contains("Too late", "€15.00 was refunded to your original payment method", "Open the refund")
+                .doesNotContain("Withdraw this line");
+    }
+
+    @Test
+    void withdrawal_needs_the_role_a_token_and_a_reason() {
+        long id = file.start();
+        String form = "id=" + id + "&line=1&reason=";
+        Visitor reviewer = new Visitor(desk).logIn("ann");
+
+        assertThat(desk.as("vera").open(pageOf(id, 1)).text()).contains(name).doesNotContain("Withdraw this line");
+        assertThat(new Visitor(desk).logIn("vera").post(WITHDRAW, form + "voucher").status())
+                .isEqualTo(403);
+        assertThat(ann.open(pageOf(id, 1))
+                        .send(WITHDRAW, "reason", "voucher", "_csrf", "forged")
+                        .text())
+                .contains("This form is out of date");
+        assertThat(reviewer.post(WITHDRAW, form + "+").status()).isEqualTo(422);
+        assertThat(reviewer.get(pageOf(id, 2)).status()).isEqualTo(404);
+        assertThat(ann.open(pageOf(id, 1)).text()).contains("Waiting in a batch");
+    }
+
+    @Test
+    void unpaid_lines_say_why() {
+        long id = file.line("again-" + key, payment, "", "")
+                .line("typo-" + key, "no-such-payment", "", "")
+                .line(key, payment, "", "")
+                .start();
+
+        assertThat(ann.open(pageOf(id, 2)).text()).contains("we must first check that it is owed");
+        assertThat(ann.open(pageOf(id, 3)).text()).contains("No such payment is known", "no-such-payment");
+        assertThat(ann.open(pageOf(id, 4)).select("a.primary").attr("href")).isEqualTo(pageOf(id, 1));
+    }
+
+    @Test
+    void line_with_another_refunds_key_cannot_cancel_it() {
+        long other = store.accepted();
+        long id = file.line(desk.key(other).operationKey().value(), payment, "", "")
+                .start();
+        Page line = ann.open(pageOf(id, 2));
+
+        assertThat(line.text()).doesNotContain("Withdraw this line");
+        assertThat(line.send(WITHDRAW, "id", "" + id, "line", "2", "reason", "voucher")
+                        .text())
+                .contains("This line cannot be withdrawn");
+        assertThat(store.rows.job(other).getClosedAt()).isNull();
+    }
+
+    private long refundId() {
+        return store.rows.jobId(new RefundKey(StoreFixture.SHOP, new OperationKey(key)));
+    }
+
+    private Page search(String text) {
+        return ann.open("/desk/find").send("/desk/find", "q", text);
+    }
+
+    private static String pageOf(long batch, int line) {
+        return "/desk/batch/line?id=" + batch + "&line=" + line;
+    }
+}
