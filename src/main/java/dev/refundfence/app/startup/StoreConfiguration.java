@@ -1,6 +1,5 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.engine.batch.LineSearch;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.limits.Bulkhead;
@@ -13,6 +12,7 @@ import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.EventOutbox;

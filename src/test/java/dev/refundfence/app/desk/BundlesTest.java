@@ -7,6 +7,7 @@ import dev.refundfence.app.desk.page.Language;
 import dev.refundfence.app.desk.page.Messages;
 import dev.refundfence.app.desk.refund.MoneyStatus;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.dispatch.StandstillCause;
@@ -111,6 +112,8 @@ class BundlesTest {
         assertHasMessages(allBut(Batches.RefusalReason.APPROVAL_REQUIRED), "obstacle.");
         assertHasMessages(LineVerdict.values(), "verdict.");
         assertHasMessages(LineResult.Outcome.values(), "line_outcome.");
+        assertHasMessages(
+                allBut(FoundLine.Status.REQUESTED), "line_status.", "line_where.", "line_when.", "line_next.");
         assertHasMessages(allBut(BatchState.UPLOADING), "batch_state.");
         assertHasMessages(allBut(BatchPauseReason.LOW_BALANCE), "batch_pause.");
         assertHasMessages(allBut(RefundState.READY, RefundState.RUNNING), "badge.");

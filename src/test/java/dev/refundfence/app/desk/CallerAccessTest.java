@@ -301,9 +301,15 @@ class CallerAccessTest {
                 case "paused" ->
                     upload(
                             "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");
-                case "waiting" -> "" + new SampleBatch(store).line("ticket-" + review, payment, "", "").start();
+                case "waiting" ->
+                    ""
+                            + new SampleBatch(store)
+                                    .line("ticket-" + review, payment, "", "")
+                                    .start();
                 case "customer" -> {
-                    new SampleBatch(store).line("ticket-" + review, payment, "", "jane" + review).start();
+                    new SampleBatch(store)
+                            .line("ticket-" + review, payment, "", "jane" + review)
+                            .start();
                     yield "jane" + review;
                 }
                 case "pausedAt" -> "2020-01-01T00:00:00Z";

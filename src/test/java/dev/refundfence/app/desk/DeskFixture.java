@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk;
 
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.limits.Bulkhead;
 import dev.refundfence.app.limits.RequestPools;
 import dev.refundfence.app.metrics.StandstillMonitor;
@@ -14,6 +13,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;

@@ -6,7 +6,6 @@ import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import java.time.Instant;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
@@ -19,6 +18,7 @@ import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -123,11 +123,10 @@ public record LineSearch(Transactions transactions) {
 
     /** One line, also of a batch that has not been started. Empty if there is no such line, or it has not been checked yet. */
     public Optional<FoundLine> find(Position position) {
-        return transactions.read(
-                sql -> sql.fetchOptional(
-                                BATCHES, BATCHES.ID.eq(position.batchId()), VisibleCallers.condition(BATCHES.CALLER))
-                        .flatMap(batch -> readLines(sql, List.of(position), Map.of(batch.getId(), batch)).stream()
-                                .findAny()));
+        return transactions.read(sql -> sql.fetchOptional(
+                        BATCHES, BATCHES.ID.eq(position.batchId()), VisibleCallers.condition(BATCHES.CALLER))
+                .flatMap(batch -> readLines(sql, List.of(position), Map.of(batch.getId(), batch)).stream()
+                        .findAny()));
     }
 
     /** Has an entry for each of these refunds that a batch has requested. Takes one statement. */
@@ -157,7 +156,8 @@ public record LineSearch(Transactions transactions) {
                 .stream()
                 .collect(Collectors.toMap(
                         row -> refundKey(row.value1(), row.value2()),
-                        row -> new Origin(new Position(row.value3(), row.value4()), FoundLine.nameOf(row.value5(), row.value6())),
+                        row -> new Origin(
+                                new Position(row.value3(), row.value4()), FoundLine.nameOf(row.value5(), row.value6())),
                         (first, second) -> first));
     }
 
@@ -236,7 +236,8 @@ public record LineSearch(Transactions transactions) {
             List<CheckedLine> rows = lines.stream().map(Line::row).toList();
             // Listings first: a line that becomes a refund between the two reads must show as one or the other.
             Map<String, Listing> listings = readCurrentListings(sql, caller, rows);
-            Map<String, SuccessorKeys.Latest> latest = SuccessorKeys.findLatest(sql, caller, CheckedLine.refundKeys(rows));
+            Map<String, SuccessorKeys.Latest> latest =
+                    SuccessorKeys.findLatest(sql, caller, CheckedLine.refundKeys(rows));
             for (Line line : lines) {
                 found.add(line.toFoundLine(
                         latest.get(line.row().refundKey()),
@@ -262,7 +263,12 @@ public record LineSearch(Transactions transactions) {
                 lines.stream().flatMap(line -> Stream.ofNullable(line.key())).toList();
         var isWaiting = DSL.field(BATCH_VERDICTS.WAITING_AT.isNotNull().and(BATCHES.STATE.ne(BatchState.CANCELLED)));
         Map<String, Listing> current = new HashMap<>();
-        for (Record row : sql.select(BATCH_LINES.OPERATION_KEY, BATCH_LINES.BATCH_ID, BATCH_LINES.LINE, BATCHES.STARTED_AT, isWaiting)
+        for (Record row : sql.select(
+                        BATCH_LINES.OPERATION_KEY,
+                        BATCH_LINES.BATCH_ID,
+                        BATCH_LINES.LINE,
+                        BATCHES.STARTED_AT,
+                        isWaiting)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
@@ -330,7 +336,9 @@ public record LineSearch(Transactions transactions) {
         private boolean isReplacedBy(Listing current) {
             return current.position().batchId() == batch.getId()
                     ? row.verdict() == LineVerdict.DUPLICATE
-                    : current.isWaiting() || current.startedAt().isAfter(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt()));
+                    : current.isWaiting()
+                            || current.startedAt()
+                                    .isAfter(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt()));
         }
 
         private Status statusWithoutRefund(boolean isKeyTaken) {

@@ -13,8 +13,6 @@ import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REVIEW_RESOLUTIONS;
 import static dev.refundfence.engine.schema.Tables.SETTLEMENT_EXPLANATIONS;
 
-import java.util.HashSet;
-import java.util.Set;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.OperatorActions;
@@ -33,8 +31,10 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
@@ -221,8 +221,8 @@ public final class PersonalContent {
                 sql,
                 ERASABLE_TABLES.stream()
                         .flatMap(erasable -> erasable.links().stream()
-                                .map(link -> new Rows(
-                                        erasable, link.via(), link.on().and(isThisPayment))))
+                                .map(link ->
+                                        new Rows(erasable, link.via(), link.on().and(isThisPayment))))
                         .toList());
     }
 

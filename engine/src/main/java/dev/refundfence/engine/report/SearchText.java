@@ -7,8 +7,8 @@ import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
-import dev.refundfence.engine.db.CaseInsensitiveLookup;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.db.CaseInsensitiveLookup;
 import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.report.Candidates.Range;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;

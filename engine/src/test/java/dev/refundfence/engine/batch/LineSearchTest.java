@@ -83,7 +83,8 @@ class LineSearchTest {
 
     @Test
     void says_why_a_line_is_not_paid() {
-        var sameAgain = new BatchLine.Parsed(4, List.of("order-1", "", ""), carrying("k-3", "order-1", "debit-1", 1_500L));
+        var sameAgain =
+                new BatchLine.Parsed(4, List.of("order-1", "", ""), carrying("k-3", "order-1", "debit-1", 1_500L));
         long id = started(JANE, JOHN, sameAgain, line(4, 99_000, "", ""), leftOut("debit-5"), JANE);
 
         withdrawals.withdrawLine(id, 2, "ann", "voucher");
@@ -197,7 +198,9 @@ class LineSearchTest {
         started(JANE, JOHN);
         fixture.runAndSend();
 
-        assertThat(erase("debit-1")).as("a registered payment has one id").isEqualTo(new ErasureResult.UnknownPayment());
+        assertThat(erase("debit-1"))
+                .as("a registered payment has one id")
+                .isEqualTo(new ErasureResult.UnknownPayment());
         assertThat(erase("1001")).isEqualTo(new ErasureResult.UnknownPayment());
         assertThat(erase("order-1")).isInstanceOf(ErasureResult.Erased.class);
 
@@ -280,7 +283,10 @@ class LineSearchTest {
         var file = new BatchUploads.FileInfo(
                 SHOP, "ann", "concert.csv", List.of("payment_id", "order_number", "customer"), ",");
         long id = new BatchUploads(fixture.store.transactions)
-                .upload(file, List.of(lines).iterator(), Sha256.hex(List.of(lines).toString()))
+                .upload(
+                        file,
+                        List.of(lines).iterator(),
+                        Sha256.hex(List.of(lines).toString()))
                 .batch()
                 .id();
         fixture.checkUploads();

@@ -2,9 +2,9 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.app.operator.CallerAccessInterceptor;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
 import java.math.BigDecimal;

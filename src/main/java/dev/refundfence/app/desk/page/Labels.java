@@ -2,10 +2,10 @@ package dev.refundfence.app.desk.page;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
+import dev.refundfence.engine.batch.FoundLine;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;

@@ -1,21 +1,20 @@
 package dev.refundfence.app.desk.payment;
 
-import dev.refundfence.app.desk.refund.LineSummary;
-import dev.refundfence.engine.report.RefundDetails;
-import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.BarPart;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DeskProblem;
 import dev.refundfence.app.desk.page.ListFilters;
 import dev.refundfence.app.desk.page.ProposalView;
+import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.desk.refund.DecisionForm;
+import dev.refundfence.app.desk.refund.LineSummary;
 import dev.refundfence.app.desk.refund.Timeline;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
@@ -23,6 +22,7 @@ import dev.refundfence.engine.db.PageCursor;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.intake.Registrations;
 import dev.refundfence.engine.report.PaymentQueries;
+import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.RefundSearch;
@@ -133,7 +133,11 @@ class PaymentController {
     }
 
     private ModelAndView page(
-            Subject.OfPayment payment, @Nullable PageCursor after, DecisionForm form, @Nullable Long suggestedMinor, CurrentUser user) {
+            Subject.OfPayment payment,
+            @Nullable PageCursor after,
+            DecisionForm form,
+            @Nullable Long suggestedMinor,
+            CurrentUser user) {
         // The version is read before the details. If the payment changes in between, the form carries the older version
         // and is refused, so nobody decides on facts that the page did not show.
         ReviewState reviewState = resolutions.reviewState(payment);
@@ -145,8 +149,9 @@ class PaymentController {
         PaymentQueries.Details details = detailsOrThrow(payment);
         RefundSearch.Page ours =
                 refunds.page(RefundFilter.ofPayment(payment.caller(), payment.paymentId()), after, PAGE_SIZE);
-        List<RefundDetails.Refund> listed =
-                ours.items().stream().map(RefundQueries.RefundWithExtras::refund).toList();
+        List<RefundDetails.Refund> listed = ours.items().stream()
+                .map(RefundQueries.RefundWithExtras::refund)
+                .toList();
         ListFilters query = new ListFilters(Map.of("caller", payment.caller().value())).with("id", payment.paymentId());
         List<StoredCase> cases = reviewState.cases().stream()
                 .sorted(Comparator.comparing(StoredCase::accepted))
@@ -192,7 +197,9 @@ class PaymentController {
                 .addObject("names", RefundNames.ofRefunds(lines, listed))
                 .addObject(
                         "lines",
-                        batchLines.lines().stream().filter(line -> line.refund() == null).toList())
+                        batchLines.lines().stream()
+                                .filter(line -> line.refund() == null)
+                                .toList())
                 .addObject("hasAllLines", batchLines.isComplete())
                 .addObject("waitingLines", batchLines.waiting())
                 .addObject("waitingSummary", LineSummary.ofWaiting(batchLines.waiting(), user))

@@ -1,10 +1,10 @@
 package dev.refundfence.app.desk.refund;
 
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.ProposalView;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.workflow.contract.WorkflowIds;
@@ -51,9 +51,7 @@ public final class RefundPage {
                 .addObject("proposed", proposal == null ? null : ProposalView.of(proposal, view.standing()))
                 .addObject("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addObject("dashboard", views.dashboardUrl(view))
-                .addObject(
-                        "workflow",
-                        hasWorkflow(view.refund()) ? workflowUrl(key) : null)
+                .addObject("workflow", hasWorkflow(view.refund()) ? workflowUrl(key) : null)
                 .addObject("poll", "/desk/refund/news" + view.queryString() + "&seen=" + view.newestEventAt());
     }
 

@@ -1,15 +1,15 @@
 package dev.refundfence.app.desk.report;
 
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.engine.batch.FoundLine;
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CsvExports;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.DayRange;
 import dev.refundfence.app.desk.page.ListFilters;
+import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.FoundLine;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.PageCursor;
@@ -91,7 +91,8 @@ public class FindController {
     private final CsvExports exports;
     private final SearchTokens tokens;
 
-    FindController(RefundSearch search, LineSearch lines, Providers providers, CsvExports exports, SearchTokens tokens) {
+    FindController(
+            RefundSearch search, LineSearch lines, Providers providers, CsvExports exports, SearchTokens tokens) {
         this.lines = lines;
         this.tokens = tokens;
         this.search = search;
@@ -169,7 +170,9 @@ public class FindController {
                 text == null || after != null ? LineSearch.Matches.NONE : lines.search(text, search.possibleIds(text));
         List<FoundLine> otherLines = withoutListedRefunds(matches.lines(), refunds);
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
-        String onlyMatch = isOnlyText && next == null && matches.isComplete() ? linkToOnlyMatch(payments, refunds, otherLines, user) : null;
+        String onlyMatch = isOnlyText && next == null && matches.isComplete()
+                ? linkToOnlyMatch(payments, refunds, otherLines, user)
+                : null;
         if (onlyMatch != null) {
             return new ModelAndView("redirect:" + onlyMatch);
         }
@@ -227,7 +230,8 @@ public class FindController {
     private static List<FoundLine> withoutListedRefunds(List<FoundLine> found, List<RefundDetails.Refund> refunds) {
         List<RefundKey> listed = refunds.stream().map(RefundDetails.Refund::key).toList();
         return found.stream()
-                .filter(line -> line.refund() == null || !listed.contains(line.refund().key()))
+                .filter(line ->
+                        line.refund() == null || !listed.contains(line.refund().key()))
                 .toList();
     }
 
@@ -249,8 +253,7 @@ public class FindController {
                                 .map(StoredPayment::payment)
                                 .map(payment ->
                                         user.paymentLink(payment.caller().value(), payment.paymentId())),
-                        refunds.stream()
-                                .map(refund -> user.paymentLink(refund.caller(), refund.paymentId())))
+                        refunds.stream().map(refund -> user.paymentLink(refund.caller(), refund.paymentId())))
                 .distinct()
                 .toList();
         boolean hasLineOfOtherPayment = lines.stream().anyMatch(found -> {

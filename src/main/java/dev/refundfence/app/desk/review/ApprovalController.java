@@ -2,18 +2,18 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.engine.report.RefundDetails.Refund;
-import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Message;
 import dev.refundfence.app.desk.page.Notice;
+import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.desk.review.HeldRefunds.ShownProposal;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.LineSearch;
+import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.http.ProblemException;
@@ -71,7 +71,8 @@ class ApprovalController {
         }
         String paymentId = waiting.refund().paymentId();
         List<Refund> earlier = refunds
-                .refundsPaidOrStillPayable(refund.caller(), paymentId, waiting.refund().amountMinor(), MAX_OTHER_REFUNDS)
+                .refundsPaidOrStillPayable(
+                        refund.caller(), paymentId, waiting.refund().amountMinor(), MAX_OTHER_REFUNDS)
                 .stream()
                 .filter(other -> !other.operationKey().equals(key))
                 .toList();

@@ -2,16 +2,16 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.desk.refund.RefundChoices;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.report.RefundDetails.Refund;
@@ -210,7 +210,8 @@ public final class BulkForms {
         List<OpenReview> items = inboxEntries(cause);
         RefundNames names = RefundNames.ofInboxEntries(lines, items);
         return items.stream()
-                .map(item -> row("" + item.id(), item, names, item.caller() + " · " + Labels.provider(item.provider()), user))
+                .map(item -> row(
+                        "" + item.id(), item, names, item.caller() + " · " + Labels.provider(item.provider()), user))
                 .toList();
     }
 

@@ -2,15 +2,15 @@ package dev.refundfence.app.desk.review;
 
 import static dev.refundfence.app.desk.page.Messages.message;
 
-import dev.refundfence.app.desk.page.RefundNames;
-import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.Labels;
+import dev.refundfence.app.desk.page.RefundNames;
 import dev.refundfence.app.desk.refund.RefundPageController;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.desk.review.HeldRefunds.HeldRefund;
 import dev.refundfence.app.operator.CallerScoped;
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.fence.LowBalances.LowBalance;
 import dev.refundfence.engine.fence.WaitingRefunds;
 import dev.refundfence.engine.report.RefundsOfDay;
@@ -47,7 +47,13 @@ public class InboxController {
     private final LineSearch lines;
     private final RefundsOfDay refundsOfDay;
 
-    InboxController(Inbox inbox, WorkList workList, Reviews reviews, HeldRefunds heldRefunds, MenuCount menuCount, LineSearch lines) {
+    InboxController(
+            Inbox inbox,
+            WorkList workList,
+            Reviews reviews,
+            HeldRefunds heldRefunds,
+            MenuCount menuCount,
+            LineSearch lines) {
         this.lines = lines;
         this.inbox = inbox;
         this.workList = workList;

@@ -67,7 +67,9 @@ class DeskLineIT {
                     .contains("#7025 · jane.doe@example.com", "Your refund of €45.00 is approved")
                     .contains("It has not been paid yet, because we have paused these refunds");
             assertThat(ann.page.url()).doesNotContainIgnoringCase("jane");
-            ann.unfold("Withdraw this line").type("Reason", "voucher, ticket 4711").assertAccessible();
+            ann.unfold("Withdraw this line")
+                    .type("Reason", "voucher, ticket 4711")
+                    .assertAccessible();
             assertThat(ann.press("Withdraw the line").assertAccessible().text())
                     .contains("The line is withdrawn, and will not be paid");
 
@@ -80,7 +82,10 @@ class DeskLineIT {
                     .doesNotContain("Withdraw this line");
             assertThat(ann.follow("Open the refund").assertAccessible().text())
                     .contains("#7026 · jamal.khan@example.com");
-            assertThat(ann.open(batch).follow("Find its refunds").assertAccessible().text())
+            assertThat(ann.open(batch)
+                            .follow("Find its refunds")
+                            .assertAccessible()
+                            .text())
                     .contains("29 refunds", "#7001 · guest1@example.com");
         } finally {
             scene.shop.allowSendsTo("stripe", true);

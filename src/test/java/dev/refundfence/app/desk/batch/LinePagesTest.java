@@ -107,7 +107,8 @@ class LinePagesTest {
         store.toReview(store.claimed(refund));
         String cause = store.rows.job(refund).getReviewReason().word();
 
-        for (String list : new String[] {"/desk", "/desk/find", "/desk/many?cause=" + cause, desk.paymentPage(refund)}) {
+        for (String list :
+                new String[] {"/desk", "/desk/find", "/desk/many?cause=" + cause, desk.paymentPage(refund)}) {
             assertThat(ann.open(list).text()).as(list).contains(name).doesNotContain(key);
         }
         Page page = ann.open(desk.page("refund", refund));
@@ -153,7 +154,10 @@ class LinePagesTest {
         Visitor reviewer = new Visitor(desk).logIn("ann");
 
         assertThat(desk.as("vera").open(pageOf(id, 1)).text()).contains(name).doesNotContain("Withdraw this line");
-        assertThat(new Visitor(desk).logIn("vera").post(WITHDRAW, form + "voucher").status())
+        assertThat(new Visitor(desk)
+                        .logIn("vera")
+                        .post(WITHDRAW, form + "voucher")
+                        .status())
                 .isEqualTo(403);
         assertThat(ann.open(pageOf(id, 1))
                         .send(WITHDRAW, "reason", "voucher", "_csrf", "forged")
