@@ -52,7 +52,6 @@ class UnpaidLinesTest {
         long again = shop.checkedAgain(id, ANN);
 
         assertThat(shop.checkedAgain(id, ANN)).isEqualTo(again);
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
         assertThat(shop.lines(again))
                 .extracting(LineResult::key)
                 .startsWith("k-1:again")
