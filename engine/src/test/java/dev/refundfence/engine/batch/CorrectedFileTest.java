@@ -63,12 +63,12 @@ class CorrectedFileTest {
         int paidWrongly = provider.sends;
         int usedKeys = Math.toIntExact(fixture.store.transactions.read(
                 sql -> sql.fetchSingle("SELECT COUNT(*) FROM refund_jobs").get(0, Long.class)));
-        // Only the lines that were queued: at most five seconds of the limit.
-        assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(500);
+        // Only the lines that were queued: at most four seconds of the limit.
+        assertThat(usedKeys - paidWrongly).isLessThanOrEqualTo(400);
 
         long corrected = fixture.checked(ANN, file(TICKET_MINOR).reversed());
         fixture.start(corrected, BOB);
-        int others = LINES - usedKeys;
+        int others = LINES - paidWrongly;
         for (int tenths = 1; tenths <= 10; tenths++) {
             payUntil(paidWrongly + others * tenths / 10);
             print("the corrected file is running");
@@ -83,8 +83,8 @@ class CorrectedFileTest {
         assertThat(provider.sends).isEqualTo(paidWrongly + others);
         assertThat(fixture.batch(corrected).endedAt()).isNotNull();
         assertThat(fixture.reports.progress(corrected).lines()).containsEntry(Outcome.PAID, others);
-        // Whoever has got too little or nothing stays somebody's work.
-        assertThat(fixture.batch(corrected).unhandledLines()).isEqualTo(usedKeys);
+        // Whoever got too little stays in the inbox.
+        assertThat(fixture.batch(corrected).unhandledLines()).isEqualTo(paidWrongly);
     }
 
     private static List<BatchLine.Request> file(long minor) {

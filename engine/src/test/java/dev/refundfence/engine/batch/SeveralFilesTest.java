@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 /** What happens when several files, or several lines of one file, are about the same customer. */
 @Tag("service")
 @Tag("slow")
+@Tag("mariadb")
 class SeveralFilesTest {
     @AutoClose
     private final BatchFixture shop = new BatchFixture();

@@ -33,11 +33,7 @@ final class AbsenceCheck {
     static boolean hasVanished(RefundFacts facts, ProviderContract contract) {
         List<RefundFacts.Call> sinceShown = facts.latestInconclusiveLookUps();
         return !sinceShown.isEmpty()
-                && new AbsenceCheck(
-                                facts,
-                                contract,
-                                sinceShown.getFirst().begunAt())
-                        .hasEnoughNotFounds();
+                && new AbsenceCheck(facts, contract, sinceShown.getFirst().begunAt()).hasEnoughNotFounds();
     }
 
     /** Whether as many look-ups have found nothing, over as long a span, as this provider needs before its "not found" is trusted. */
