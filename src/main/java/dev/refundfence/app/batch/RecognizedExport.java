@@ -7,6 +7,7 @@ import dev.refundfence.provider.ExportFormat.Layout;
 import dev.refundfence.provider.ExportFormat.Status;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ final class RecognizedExport {
     /** The {@link #statusWord} of an empty cell. */
     private static final String EMPTY_STATUS = "empty";
 
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s_,]+");
     private static final Layout NO_LAYOUT = new Layout("", "", "", "", "", false);
 
     private final ExportColumns columns;
@@ -108,7 +110,7 @@ final class RecognizedExport {
 
     /** A status as it is compared: "Partially_Refunded" is "partially refunded". */
     static String statusWord(String cell) {
-        String word = cell.toLowerCase(Locale.ROOT).replaceAll("[\\s_,]+", " ").strip();
+        String word = SEPARATORS.matcher(cell.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
         return word.isEmpty() ? EMPTY_STATUS : word;
     }
 

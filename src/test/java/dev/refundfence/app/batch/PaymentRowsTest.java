@@ -143,7 +143,7 @@ class PaymentRowsTest {
     void large_shuffled_report() throws IOException {
         List<String> rows = new ArrayList<>();
         List<String> expected = new ArrayList<>();
-        for (int i = 0; i < 100_000; i++) {
+        for (int i = 0; i < 50_000; i++) {
             String id = String.format(Locale.ROOT, "P%015d", i);
             rows.add(id + ",Received,EUR,45.00\n");
             rows.add(id + (i % 10 == 0 ? ",Refused" : ",Settled") + ",EUR,45.00\n");

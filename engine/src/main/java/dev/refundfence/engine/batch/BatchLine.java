@@ -60,7 +60,7 @@ public sealed interface BatchLine {
      *
      * @param hasItem whether the line names an item of its payment, such as a ticket's number
      * @param shownMinor the amount that the file shows for the payment, in minor units of the payment's currency; null if it shows none
-     * @param showsRefund whether another row says that the payment was refunded or charged back
+     * @param showsRefund whether the file says that the payment was refunded or charged back
      */
     record ExportFacts(boolean hasItem, @Nullable Long shownMinor, boolean showsRefund) {
 

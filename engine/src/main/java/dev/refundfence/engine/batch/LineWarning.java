@@ -11,7 +11,7 @@ public enum LineWarning implements LowerCaseEnum {
     /** The duplicate rule would send the refund to review. Confirming this means that the requester has seen that money. */
     MAY_BE_PAID("other money has left the payment, or is about to, and may be for the same thing"),
     /** For example, Adyen's report has the rows Settled and Refunded for one payment. */
-    REFUNDED_IN_FILE("another row of the file says that the payment was refunded or charged back"),
+    REFUNDED_IN_FILE("the file says that the payment was refunded or charged back"),
     /** Lines that name an item, such as a ticket's number, never get this warning. */
     REPEATS_LINE("an earlier line has the same payment and amount"),
     /** For example, the file lists a ticket of 45.00, but its payment of 135.00 also covers two tickets for another show. */
