@@ -110,7 +110,10 @@ final class RecognizedExport {
 
     /** A status as it is compared: "Partially_Refunded" is "partially refunded". */
     static String statusWord(String cell) {
-        String word = SEPARATORS.matcher(cell.toLowerCase(Locale.ROOT)).replaceAll(" ").strip();
+        String word = SEPARATORS
+                .matcher(cell.toLowerCase(Locale.ROOT))
+                .replaceAll(" ")
+                .strip();
         return word.isEmpty() ? EMPTY_STATUS : word;
     }
 

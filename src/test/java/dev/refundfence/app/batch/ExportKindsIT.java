@@ -1,8 +1,8 @@
 package dev.refundfence.app.batch;
 
+import static dev.refundfence.app.support.Purchase.SHOP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.app.intake.IntakeClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
@@ -23,20 +23,16 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Exports of shops and providers are uploaded as they are. What was paid is read at the provider. */
 @EndToEndTest
 @Tag("slow")
 class ExportKindsIT {
     private static final Stack STACK = SharedStack.STACK;
-    private static final String CALLER = STACK.caller().caller();
-    private static final IntakeClient API =
-            new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
     private static final FakeStripe STRIPE = SharedStack.STRIPE;
 
     @AutoClose
-    private final Shop shop = Shop.at(STACK, CALLER);
+    private final Shop shop = Shop.at(STACK, SHOP.caller());
 
     @Test
     void second_tickets_are_paid_and_a_refunded_customer_is_not() {
@@ -51,14 +47,14 @@ class ExportKindsIT {
         STRIPE.refundByOtherSystem("pi_has_twenty", 2_000, Instant.now().minusSeconds(3_600), false);
         file.append("pi_has_twenty,77\n");
 
-        String batch = check(
+        ShopBatch batch = ShopBatch.upload(
                 "occasion=two-tickets&provider=stripe&provider_payment_id_column=Payment&item_column=Ticket&amount=20.00&currency=EUR",
                 file.toString());
         assertThat(verdicts(batch))
                 .filteredOn(verdict -> !verdict.equals("ready"))
                 .containsExactly("may_be_paid");
-        start(batch, "repeats_line");
-        awaitEnd(batch);
+        batch.start("repeats_line");
+        batch.awaitEnd();
 
         assertThat(orders)
                 .allSatisfy(
@@ -76,7 +72,8 @@ class ExportKindsIT {
                     new Money(minor, "EUR"));
         });
 
-        String batch = check("occasion=recall&payment_id_column=Name&amount=all&customer_column=Email", """
+        ShopBatch batch =
+                ShopBatch.upload("occasion=recall&payment_id_column=Name&amount=all&customer_column=Email", """
                 Name,Email,Financial Status,Currency,Total,Lineitem name,Billing Name
                 #45001,ann@example.com,paid,EUR,90.00,Mug,Ann Lee
                 #45001,ann@example.com,,,,Plate,
@@ -84,15 +81,15 @@ class ExportKindsIT {
                 #45003,eve@example.com,refunded,EUR,45.00,Mug,Eve Ng
                 """);
         assertThat(verdicts(batch)).containsExactly("ready", "left_out", "ready", "left_out");
-        start(batch);
-        awaitEnd(batch);
+        batch.start();
+        batch.awaitEnd();
 
         assertThat(STRIPE.paidOrPendingAmounts("pi_order_45001")).containsExactly(9_000L);
         assertThat(STRIPE.paidOrPendingAmounts("pi_order_45002")).containsExactly(4_500L);
         assertThat(STRIPE.paidOrPendingAmounts("pi_order_45003")).isEmpty();
         assertThat(shop.updates
                         .sql("SELECT order_number FROM batch_lines WHERE batch_id = ? AND customer = 'bob@example.com'")
-                        .param(batch)
+                        .param(batch.id())
                         .query(String.class)
                         .list())
                 .containsExactly("#45002");
@@ -107,7 +104,7 @@ class ExportKindsIT {
         ids.forEach(id -> adyen.capture(id, 4_500, "EUR"));
         adyen.refundByOtherSystem(ids.get(1), 2_000, Instant.now().minusSeconds(3_600), false);
 
-        String batch = check(
+        ShopBatch batch = ShopBatch.upload(
                 "occasion=late-start&provider=adyen&provider_payment_id_column=Psp+Reference&amount=20.00&currency=EUR"
                         + "&captured_column=Main+Amount",
                 """
@@ -122,7 +119,7 @@ class ExportKindsIT {
                 %4$s,Authorised,EUR,45.00
                 """.formatted(ids.toArray()));
         assertThat(verdicts(batch)).containsExactly("ready", "refunded_in_file", "left_out", "left_out");
-        start(batch);
+        batch.start();
         shop.awaitZero(
                 "unsent refunds",
                 () -> 1 - adyen.paidOrPendingAmounts(ids.getFirst()).size());
@@ -131,7 +128,7 @@ class ExportKindsIT {
             adyen.signedWebhook(adyen.events().getLast())
                     .postTo(http, URI.create(STACK.applicationUrl() + "/webhooks/adyen"));
         }
-        awaitEnd(batch);
+        batch.awaitEnd();
 
         assertThat(ids.stream().map(adyen::paidOrPendingAmounts))
                 .containsExactly(List.of(2_000L), List.of(2_000L), List.of(), List.of());
@@ -145,7 +142,7 @@ class ExportKindsIT {
                 .toList();
         paypal.capture(ids.getFirst(), 6_000, "USD");
 
-        String batch = check(
+        ShopBatch batch = ShopBatch.upload(
                 "occasion=closing&provider=paypal&provider_payment_id_column=Transaction+ID&amount=all",
                 """
                 Type,Status,Currency,Gross,Transaction ID,Balance Impact
@@ -156,8 +153,8 @@ class ExportKindsIT {
                 General Withdrawal,Completed,USD,-25.00,%s,Debit
                 """.formatted(ids.toArray()));
         assertThat(verdicts(batch)).containsExactly("left_out", "ready", "left_out", "left_out", "left_out");
-        start(batch);
-        awaitEnd(batch);
+        batch.start();
+        batch.awaitEnd();
 
         assertThat(paypal.paidOrPendingAmounts(ids.getFirst())).containsExactly(6_000L);
     }
@@ -165,34 +162,24 @@ class ExportKindsIT {
     @Test
     void more_than_shown_needs_confirmation_in_the_result_file_too() throws IOException, InterruptedException {
         STRIPE.capture("pi_with_hotel", 24_500, "eur");
-        String export = check(
+        ShopBatch export = ShopBatch.upload(
                 "occasion=no-show&provider=stripe&provider_payment_id_column=Payment&amount=all",
                 "Payment,Amount,Currency\npi_with_hotel,45.00,EUR\n");
-        start(export);
-        awaitEnd(export);
+        export.start();
+        export.awaitEnd();
         assertThat(STRIPE.paidOrPendingAmounts("pi_with_hotel")).isEmpty();
 
-        String again = check("name=result.csv", downloadResult(export));
+        ShopBatch again = ShopBatch.upload("name=result.csv", downloadResult(export));
         assertThat(verdicts(again)).containsExactly("more_than_shown");
-        start(again, "more_than_shown");
-        awaitEnd(again);
+        again.start("more_than_shown");
+        again.awaitEnd();
 
         assertThat(STRIPE.paidOrPendingAmounts("pi_with_hotel")).containsExactly(24_500L);
     }
 
-    /** Uploads the file, and returns its batch's id once it is checked. */
-    private String check(String query, String file) {
-        IntakeClient.Response uploaded = IntakeClient.send(
-                API.signed("POST", "/v1/batches?" + query, null, file).setHeader("Content-Type", "text/csv"));
-        assertThat(uploaded.status()).as("%s", uploaded.body()).isEqualTo(201);
-        String batch = uploaded.text("id");
-        shop.awaitZero("unchecked batches", () -> show(batch).hasNonNull("digest") ? 0 : 1);
-        return batch;
-    }
-
     /** For each line its warnings, or else its verdict and code. */
-    private static List<String> verdicts(String batch) {
-        return API.get("/v1/batches/" + batch + "/lines")
+    private static List<String> verdicts(ShopBatch batch) {
+        return SHOP.get("/v1/batches/" + batch.id() + "/lines")
                 .body()
                 .path("items")
                 .valueStream()
@@ -209,28 +196,13 @@ class ExportKindsIT {
                 .toList();
     }
 
-    private static void start(String batch, String... confirmed) {
-        String body = JsonMapper.shared()
-                .writeValueAsString(Map.of("digest", show(batch).path("digest"), "confirm", confirmed));
-        IntakeClient.Response started = API.post("/v1/batches/" + batch + "/start", null, body);
-        assertThat(started.status()).as("%s", started.body()).isEqualTo(200);
-    }
-
-    private void awaitEnd(String batch) {
-        shop.awaitZero("open batches", () -> show(batch).hasNonNull("ended_at") ? 0 : 1);
-    }
-
-    private static String downloadResult(String batch) throws IOException, InterruptedException {
+    private static String downloadResult(ShopBatch batch) throws IOException, InterruptedException {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(
-                            API.signed("GET", "/v1/batches/" + batch + "/result", null, "")
+                            SHOP.signed("GET", "/v1/batches/" + batch.id() + "/result", null, "")
                                     .build(),
                             BodyHandlers.ofString())
                     .body();
         }
-    }
-
-    private static JsonNode show(String batch) {
-        return API.get("/v1/batches/" + batch).body();
     }
 }

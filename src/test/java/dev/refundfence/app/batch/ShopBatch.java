@@ -32,8 +32,13 @@ record ShopBatch(String id) {
                         "\n",
                         "operation_key,payment_id,provider,provider_payment_id,captured,amount,reason,currency\n",
                         "\n"));
-        Response uploaded =
-                IntakeClient.send(SHOP.signed("POST", "/v1/batches", null, file).setHeader("Content-Type", "text/csv"));
+        return upload("name=refunds.csv", file);
+    }
+
+    /** Uploads a new file, and waits for the preview. {@code query} is encoded, and has an export's options. */
+    static ShopBatch upload(String query, String file) {
+        Response uploaded = IntakeClient.send(
+                SHOP.signed("POST", "/v1/batches?" + query, null, file).setHeader("Content-Type", "text/csv"));
         assertThat(uploaded.status()).as("%s", uploaded.body()).isEqualTo(201);
         return awaitCheck(uploaded);
     }
