@@ -121,6 +121,9 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
 
     /** Swagger lists an enum's constants by their Java names. */
     private static void lowerCaseConstants(Schema<?> schema) {
+        if (schema.getItems() != null) {
+            lowerCaseConstants(schema.getItems());
+        }
         if (schema.getEnum() != null) {
             @SuppressWarnings("unchecked")
             Schema<Object> words = (Schema<Object>) schema;
