@@ -93,6 +93,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
                 renamePropertiesToSnakeCase(schema);
+                schema.getProperties().values().forEach(ApiDocumentCustomizer::lowerCaseConstants);
                 markRequired(type, schema);
             }
         });
