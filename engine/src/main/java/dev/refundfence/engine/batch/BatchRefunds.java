@@ -77,7 +77,10 @@ final class BatchRefunds {
         return REFUND_JOBS.BATCH_ID.eq(batchId).and(REFUND_JOBS.BATCH_STATUS.in(WAITING_FOR_PROVIDER));
     }
 
-    /** Cancels some of the refunds that cannot have been paid, the oldest first. Returns whether it cancelled any. */
+    /**
+     * Cancels some of the refunds that cannot have been paid, and returns whether it cancelled any. The newest come first, because the
+     * dispatcher sends the oldest first. In the same order, a slow cancel would arrive at each refund just after its send.
+     */
     static boolean cancel(Transactions transactions, long batchId) {
         // Only leaves out refunds that are not worth a try. The core decides, under each payment's lock.
         List<Long> candidates = transactions.read(sql -> sql.select(REFUND_JOBS.ID)
@@ -87,7 +90,7 @@ final class BatchRefunds {
                         REFUND_JOBS.FIRST_SENT_AT.isNull(),
                         REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND),
                         REFUND_JOBS.REVIEW_REASON.ne(ReviewReason.OUTCOME_UNKNOWN)))
-                .orderBy(REFUND_JOBS.ID)
+                .orderBy(REFUND_JOBS.ID.desc())
                 .fetch(REFUND_JOBS.ID));
         var cancellations = new Cancellations(transactions);
         int cancelled = 0;
