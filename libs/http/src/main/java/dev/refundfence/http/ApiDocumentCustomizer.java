@@ -93,6 +93,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
                 renamePropertiesToSnakeCase(schema);
+                schema.getProperties().values().forEach(ApiDocumentCustomizer::lowerCaseConstants);
                 markRequired(type, schema);
             }
         });
@@ -121,6 +122,9 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
 
     /** Swagger lists an enum's constants by their Java names. */
     private static void lowerCaseConstants(Schema<?> schema) {
+        if (schema.getItems() != null) {
+            lowerCaseConstants(schema.getItems());
+        }
         if (schema.getEnum() != null) {
             @SuppressWarnings("unchecked")
             Schema<Object> words = (Schema<Object>) schema;
