@@ -66,8 +66,11 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     /** Handles the next lines for which there is room. Returns whether anything has changed. */
     boolean step() {
         boolean hasMoved = false;
-        for (CheckedLine line : readNextLines()) {
-            LineStep step = accept(line);
+        List<CheckedLine> lines = readNextLines();
+        NewerFiles newerFiles =
+                lines.isEmpty() ? NewerFiles.NONE : transactions.read(sql -> NewerFiles.read(sql, batch, lines));
+        for (CheckedLine line : lines) {
+            LineStep step = newerFiles.list(line) ? leaveToNewerFile(line) : accept(line);
             if (step == LineStep.OVER_DAILY_LIMIT) {
                 pauseForDailyLimit();
             }
@@ -125,6 +128,19 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 : Math.clamp(Math.round(SECONDS_IN_FLIGHT / secondsPerRefund), MIN_IN_FLIGHT, MAX_IN_FLIGHT);
     }
 
+    private LineStep leaveToNewerFile(CheckedLine line) {
+        return transactions.write(sql -> {
+            if (lockIfUnchanged(sql) == null || !line.stopWaiting(sql)) {
+                return LineStep.OVERTAKEN;
+            }
+            line.storeRefused(
+                    sql,
+                    LineResult.IN_NEWER_FILE,
+                    "operation_key: a batch that was started later lists this key; see that batch for the result");
+            return LineStep.DONE;
+        });
+    }
+
     private LineStep accept(CheckedLine line) {
         BatchVerdictsRecord checked = line.checked();
         RegisterAnswer registration = checked.getCapturedMinor() == null
@@ -151,7 +167,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
 
     /** Locks the line's payment, and compares its registration with what the check saw. False if the line's key is taken. */
     private boolean isPaymentCorrected(DSLContext sql, CheckedLine line) {
-
         LockedPayment payment = lockPayment(sql, line);
         BatchVerdictsRecord checked = line.checked();
         return payment != null
@@ -198,7 +213,6 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
      * that money's place in the amount. The line has then seen nothing. The payment must be locked.
      */
     private long confirmedMinor(DSLContext sql, BatchVerdictsRecord checked) {
-
         long shownMinor = Objects.requireNonNullElse(checked.getSeenMinor(), 0L);
         return shownMinor > 0 && hasMoneyComeBackSinceUpload(sql, checked.getPaymentId()) ? 0 : shownMinor;
     }
