@@ -2,6 +2,7 @@ package dev.refundfence.simulator;
 
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.BatchLine;
@@ -11,12 +12,15 @@ import dev.refundfence.engine.batch.Batches;
 import dev.refundfence.engine.batch.Batches.Actor;
 import dev.refundfence.engine.batch.LineResult;
 import dev.refundfence.engine.batch.LineWarning;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.types.BatchPauseReason;
 import dev.refundfence.engine.types.BatchState;
+import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The product's batches, as callers and operators reach them; see {@link Product}. */
 final class BatchDesk {
@@ -24,12 +28,14 @@ final class BatchDesk {
     private final Product product;
     private final Batches batches;
     private final BatchReports reports;
+    private final Withdrawals withdrawals;
     private int uploads;
 
     BatchDesk(Product product) {
         this.product = product;
         batches = new Batches(product.transactions, Desk.STAFF);
         reports = new BatchReports(product.transactions, Product.LIMITS);
+        withdrawals = new Withdrawals(product.transactions);
     }
 
     /** {@code cents} is null for all that is left. */
@@ -83,6 +89,11 @@ final class BatchDesk {
         return product.batchRunner.advanceStartedBatches();
     }
 
+    void countUnpaidLines() {
+        product.tick();
+        product.batchRunner.countUnpaidLines();
+    }
+
     Batch find(long id) {
         Batch batch = batches.find(id).orElseThrow();
         if (product.scenario.hasSellers() && batch.pause() == BatchPauseReason.LOW_BALANCE) {
@@ -96,11 +107,16 @@ final class BatchDesk {
     }
 
     /** An operator approves the batch if it needs that, and otherwise the shop starts it. */
-    boolean start(Batch batch, boolean payRepeats) {
+    boolean start(Batch batch, Set<LineWarning> confirmed) {
         product.tick();
         Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
-        return batches.start(batch.id(), actor, batch.digest(), payRepeats ? Set.of(LineWarning.values()) : Set.of())
+        return batches.start(batch.id(), actor, batch.digest(), confirmed)
                 instanceof Batches.Answer.Done;
+    }
+
+    boolean pause(long id, boolean byOperator) {
+        product.tick();
+        return batches.pause(id, actor(byOperator)) instanceof Batches.Answer.Done;
     }
 
     /** An operator ends any pause that does not end by itself at midnight. */
@@ -120,13 +136,43 @@ final class BatchDesk {
     /** Returns the id of the new batch; null if that is refused. */
     Long checkAgain(long id, boolean byOperator) {
         product.tick();
-        Actor actor = byOperator ? Actor.operator(Desk.FIRST) : Actor.caller(Product.SHOP);
-        return batches.checkAgain(id, actor) instanceof Batches.Answer.Done done
+        return batches.checkAgain(id, actor(byOperator)) instanceof Batches.Answer.Done done
                 ? done.batch().id()
                 : null;
     }
 
-    boolean isInInbox(long id) {
-        return batches.listWithUnhandledLines(100).stream().anyMatch(batch -> batch.id() == id);
+    /** The shop cancels the key that its file lists. Returns whether the line is withdrawn, as do the next two methods. */
+    boolean cancelKey(String key) {
+        product.tick();
+        return isCancelled(withdrawals.cancel(new RefundKey(Product.SHOP, new OperationKey(key))));
+    }
+
+    boolean cancelKeyAsOperator(String key) {
+        product.tick();
+        return isCancelled(withdrawals.cancelAsOperator(new RefundKey(Product.SHOP, new OperationKey(key)), Desk.FIRST));
+    }
+
+    /** An operator withdraws a checked line on its page. */
+    boolean withdrawLine(long id, int line) {
+        product.tick();
+        return isCancelled(withdrawals.withdrawLine(id, line, Desk.FIRST, "took a voucher"));
+    }
+
+    private static boolean isCancelled(CancelAnswer answer) {
+        return answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest;
+    }
+
+    /** By the id of their batch, how many unpaid lines the inbox shows. */
+    Map<Long, Integer> unpaidLinesInInbox() {
+        return batches.listWithUnhandledLines(100).stream().collect(Collectors.toMap(Batch::id, Batch::unhandledLines));
+    }
+
+    boolean markHandled(long id, int seenLines) {
+        product.tick();
+        return batches.markHandled(id, Desk.FIRST, seenLines, "wrong file") instanceof Batches.Answer.Done;
+    }
+
+    private static Actor actor(boolean isOperator) {
+        return isOperator ? Actor.operator(Desk.FIRST) : Actor.caller(Product.SHOP);
     }
 }

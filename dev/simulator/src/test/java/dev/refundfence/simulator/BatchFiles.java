@@ -4,14 +4,21 @@ import static dev.refundfence.simulator.Truth.euros;
 
 import dev.refundfence.engine.batch.Batch;
 import dev.refundfence.engine.batch.LineResult;
+import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
+import dev.refundfence.refund.RefundState;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -23,7 +30,9 @@ final class BatchFiles {
     private static final int MOST_FILES = 3;
 
     private static final class FileLine {
+        /** As the file lists it. Its refund may get a successor of this key. */
         final String key;
+
         final int item;
 
         /** Null for all that is left. */
@@ -32,8 +41,10 @@ final class BatchFiles {
         /** What the preview has said; null until then. */
         LineResult shown;
 
-        /** Null until the started batch has accepted or refused the line. */
+        /** Null unless this file's batch has submitted the line. */
         Request request;
+
+        boolean isRefused;
 
         FileLine(String key, int item, Long cents) {
             this.key = key;
@@ -49,12 +60,19 @@ final class BatchFiles {
             return shown != null && shown.verdict().isPayable();
         }
 
-        boolean isAccepted() {
-            return request != null && request.acceptedAt > 0;
+        boolean isWaiting() {
+            return request == null && !isRefused;
         }
 
         boolean isSetAside() {
-            return isPayable() && request != null && request.acceptedAt == 0;
+            return isPayable() && isRefused;
+        }
+
+        /** Whether the refund is for the amount that this line asks for. */
+        boolean isAmountOf(Request refund) {
+            return cents == null
+                    ? refund.isForAll || (shown.amount() != null && shown.amount().minor() == refund.cents)
+                    : cents == refund.cents;
         }
     }
 
@@ -64,13 +82,25 @@ final class BatchFiles {
         Instant uploadedAt;
         List<FileLine> lines;
         boolean isChecked;
-        boolean isStarted;
         boolean isApproved;
+        boolean isPaused;
         boolean isCancelled;
-        boolean isCheckedAgain;
+
+        /** The line of the scenario at which it was started; zero until then. */
+        int startedAt;
+
+        Set<LineWarning> confirmed;
 
         /** The file whose unpaid lines this one checks again; null for an upload. */
         File source;
+
+        boolean isStarted() {
+            return startedAt > 0;
+        }
+
+        boolean lists(String key) {
+            return lines.stream().anyMatch(line -> line.key.equals(key));
+        }
     }
 
     private final Truth truth;
@@ -82,6 +112,9 @@ final class BatchFiles {
     private final Checker checker;
     private final Violations violations;
     private final List<File> files = new ArrayList<>();
+
+    /** By key, the line of the scenario at which an operator last marked it as handled. A later refund under the key removes the mark. */
+    private final Map<String, Integer> handledAt = new HashMap<>();
 
     BatchFiles(
             Truth truth,
@@ -114,52 +147,73 @@ final class BatchFiles {
         return lines.stream().allMatch(line -> isOwed(line.item) && !waitsInAFile(line.item)) && upload(asker, lines);
     }
 
-    /**
-     * The last file comes again under the same keys, with the lines that it has left unused. Nobody asks why a line was set aside, so only
-     * the new preview can warn that its item is paid.
-     */
-    boolean uploadCorrected(Move move) {
-        if (files.isEmpty()) {
+    /** A file lists the key of a single request that was rejected, has failed, has come back or was cancelled. */
+    boolean uploadUsedKey(Move move) {
+        shop.listen();
+        Request used = move.pick(truth.requests(request -> request.asker == Asker.SHOP
+                && !request.isLine
+                && isOwed(request.item)
+                && !waitsInAFile(request.item)));
+        if (used == null) {
             return false;
         }
-        File last = files.getLast();
-        shop.listen();
-        if (move.how().equals("again")) {
-            return checkAgain(last);
+        if (used.isWithdrawn) {
+            truth.withdrawnKeys.add(used.key);
         }
-        List<FileLine> lines = last.lines.stream()
-                .filter(line -> line.isSetAside() || (last.isCancelled && !line.isAccepted() && isOwed(line.item)))
-                .map(line -> new FileLine(line.key, line.item, move.how().equals("all") ? null : line.cents))
-                .toList();
-        return !lines.isEmpty() && upload(last.asker, lines);
+        Long cents = switch (move.how()) {
+            case "same" -> used.isForAll ? null : Long.valueOf(used.cents);
+            case "all" -> null;
+            default -> Long.valueOf(move.cents());
+        };
+        return upload(Asker.SHOP, List.of(new FileLine(used.key, used.item, cents)));
     }
 
-    /** The product chooses the lines, whoever has paid their items meanwhile, and gives them their keys. */
-    private boolean checkAgain(File source) {
-        Long id = files.size() == MOST_FILES ? null : desk.checkAgain(source.id, source.asker == Asker.OPERATOR);
-        if (id == null) {
+    /**
+     * A file comes again under the same keys: whole, or with the lines that look unpaid. Nobody asks why a line was set aside or remembers a
+     * withdrawal, so only the product can stop those lines.
+     */
+    boolean uploadCorrected(Move move) {
+        File old = move.pick(files.reversed());
+        if (old == null) {
             return false;
         }
-        source.isCheckedAgain = true;
-        source.isCancelled |= !source.isStarted;
+        shop.listen();
+        if (move.how().equals("again")) {
+            return checkAgain(old);
+        }
+        List<FileLine> lines = old.lines.stream()
+                .filter(line -> move.how().equals("whole") || line.isSetAside() || isOwed(line.item))
+                .map(line -> new FileLine(line.key, line.item, move.how().equals("all") ? null : line.cents))
+                .toList();
+        return !lines.isEmpty() && upload(old.asker, lines);
+    }
+
+    /** The product chooses the lines, whoever has paid their items meanwhile. */
+    private boolean checkAgain(File old) {
+        Long id = files.size() == MOST_FILES ? null : desk.checkAgain(old.id, old.asker == Asker.OPERATOR);
+        if (id == null || !files(known -> known.id == id).isEmpty()) {
+            return false;
+        }
+        old.isCancelled |= !old.isStarted();
+        long sourceId = desk.find(id).sourceId();
         File file = new File();
         file.id = id;
-        file.asker = source.asker;
-        file.source = source;
+        file.asker = old.asker;
+        file.source = files(any -> any.id == sourceId).getFirst();
         file.lines = new ArrayList<>();
         file.uploadedAt = truth.now;
         files.add(file);
-        truth.say("File %d is checked again as file %d.".formatted(files.indexOf(source) + 1, files.size()));
+        truth.say("File %d is checked again as file %d.".formatted(number(old), number(file)));
         check();
         return true;
     }
 
-    private static FileLine copyFromSource(File file, String key) {
+    private static FileLine copyFromSource(File file, String refundKey) {
         FileLine old = file.source.lines.stream()
-                .filter(line -> key.startsWith(line.key))
+                .filter(line -> line.key.equals(Truth.firstKey(refundKey)))
                 .findAny()
                 .orElseThrow();
-        return new FileLine(key, old.item, old.cents);
+        return new FileLine(old.key, old.item, old.cents);
     }
 
     private boolean isOwed(int item) {
@@ -171,7 +225,7 @@ final class BatchFiles {
         return files.stream()
                 .filter(file -> !file.isCancelled)
                 .flatMap(file -> file.lines.stream())
-                .anyMatch(line -> line.item == item && line.request == null);
+                .anyMatch(line -> line.item == item && line.isWaiting() && !truth.isWithdrawn(line.key));
     }
 
     private boolean upload(Asker asker, List<FileLine> lines) {
@@ -206,7 +260,9 @@ final class BatchFiles {
         for (File file : files(any -> !any.isChecked && !any.isCancelled)) {
             desk.check();
             provider.endCall();
-            file.isChecked = desk.find(file.id).digest() != null;
+            Batch batch = desk.find(file.id);
+            file.isChecked = batch.digest() != null;
+            file.isCancelled = batch.state() == BatchState.CANCELLED;
             for (LineResult shown : desk.lines(file.id)) {
                 if (shown.line() > file.lines.size()) {
                     file.lines.add(copyFromSource(file, shown.key()));
@@ -214,8 +270,8 @@ final class BatchFiles {
                 FileLine line = file.lines.get(shown.line() - 1);
                 if (line.shown == null) {
                     line.shown = shown;
-
-                    truth.say("  The preview says of %s: %s %s.".formatted(line.key, shown.verdict(), shown.amount()));
+                    truth.say("  The preview says of %s: %s %s %s."
+                            .formatted(shown.key(), shown.verdict(), shown.warnings(), shown.amount()));
                 }
             }
             if (file.isChecked) {
@@ -234,51 +290,144 @@ final class BatchFiles {
                 .forEach(line -> checker.allIsResolved(line.payment(), cents));
     }
 
-    /** Whoever starts a file confirms the lines of the preview's warnings only if all are owed, and looks at no other line. */
+    /** A careful approver looks only at the lines that may be paid, and confirms every other warning without a look. */
     boolean start(Move move) {
-        File file = move.pick(files(any -> any.isChecked && !any.isStarted && !any.isCancelled));
+        File file = move.pick(files(any -> any.isChecked && !any.isStarted() && !any.isCancelled));
         if (file == null) {
             return false;
         }
         shop.listen();
+        Set<LineWarning> confirmed = EnumSet.allOf(LineWarning.class);
+        if (move.how().equals("unconfirmed")) {
+            confirmed.clear();
+        } else if (file.lines.stream().anyMatch(this::isWarnedAndPaid)) {
+            confirmed.remove(LineWarning.MAY_BE_PAID);
+        }
         Batch batch = desk.find(file.id);
-        if (!desk.start(batch, file.lines.stream().noneMatch(this::isWarnedAndPaid))) {
+        if (!desk.start(batch, confirmed)) {
             return false;
         }
-        file.isStarted = true;
+        truth.say("File %d is started, and confirms %s.".formatted(number(file), confirmed));
+        file.startedAt = truth.lines.size();
         file.isApproved = batch.needsApproval();
-        return truth.say("File " + (files.indexOf(file) + 1) + " is started.");
+        file.confirmed = confirmed;
+        return true;
     }
 
     private boolean isWarnedAndPaid(FileLine line) {
-        return line.shown.verdict() == LineVerdict.NEEDS_CONFIRMATION
-                && (!isOwed(line.item) || truth.gone(payout -> payout.item == line.item) > 0);
+        return line.shown.warnings().contains(LineWarning.MAY_BE_PAID)
+                && (!isOwed(line.item) || truth.paidFor(line.item) > 0);
+    }
+
+    boolean pause(Move move) {
+        File file = move.pick(files(any -> any.isStarted() && !any.isPaused && !any.isCancelled));
+        if (file == null || !desk.pause(file.id, move.how().equals("operator"))) {
+            return false;
+        }
+        file.isPaused = true;
+        return truth.say("The %s pauses file %d.".formatted(move.how(), number(file)));
+    }
+
+    boolean resume(Move move) {
+        File file = move.pick(files(any -> any.isPaused));
+        if (file != null) {
+            resume(file);
+        }
+        return file != null;
+    }
+
+    void resumeAll() {
+        files(file -> file.isPaused).forEach(this::resume);
+    }
+
+    private void resume(File file) {
+        file.isPaused = false;
+        desk.resume(file.id);
+        truth.say("An operator resumes file " + number(file) + ".");
     }
 
     boolean cancel(Move move) {
         File file = move.pick(files(any -> !any.isCancelled));
-        if (file == null || !desk.cancel(file.id)) {
+        return file != null && cancel(file);
+    }
+
+    private boolean cancel(File file) {
+        shop.listen();
+        if (!desk.cancel(file.id)) {
             return false;
         }
+        truth.say("An operator cancels file " + number(file) + ".");
         file.isCancelled = true;
+        file.isPaused = false;
+        openRefunds(file).forEach(request -> request.isOfCancelledBatch = true);
+        shop.listen();
+        openRefunds(file).forEach(checker::cancelRejected);
+        return true;
+    }
 
-        for (FileLine line : file.lines) {
-            if (line.isAccepted()) {
-                noteCancel(line.request);
-            }
+    private static List<Request> openRefunds(File file) {
+        return file.lines.stream()
+                .map(line -> line.request)
+                .filter(request -> request != null && request.heard == Heard.ACCEPTED)
+                .toList();
+    }
+
+    /** A customer takes a voucher. The shop or an operator cancels the line's key, or an operator withdraws the line on its page. */
+    boolean withdraw(Move move) {
+        record Listed(File file, FileLine line) {}
+        Listed listed = move.pick(files.reversed().stream()
+                .flatMap(file -> file.lines.stream().map(line -> new Listed(file, line)))
+                .filter(any -> !truth.isWithdrawn(any.line().key))
+                .filter(any -> any.line().shown != null || !move.how().equals("page"))
+                .toList());
+        if (listed == null) {
+            return false;
         }
-        return truth.say("An operator cancels file " + (files.indexOf(file) + 1) + ".");
+        FileLine line = listed.line();
+        shop.listen();
+        boolean isWithdrawn = switch (move.how()) {
+            case "shop" -> desk.cancelKey(line.key);
+            case "operator" -> desk.cancelKeyAsOperator(line.key);
+            default -> desk.withdrawLine(listed.file().id, line.shown.line());
+        };
+        if (!isWithdrawn) {
+            truth.say("It is too late to withdraw %s (%s).".formatted(line.key, move.how()));
+            checker.withdrawalRejected(line.key, line.payment());
+            return true;
+        }
+        truth.say("%s is withdrawn (%s).".formatted(line.key, move.how()));
+        truth.withdrawnKeys.add(line.key);
+        shop.listen();
+        checker.lineWithdrawn(line.key);
+        return true;
     }
 
-    private static void noteCancel(Request request) {
-        request.isOfCancelledBatch = true;
-        request.isWithdrawn |= request.sends == 0;
-        request.waitsForBatchRunner = request.sends == 0;
+    /** An operator takes a batch out of the inbox. That says nothing about the lines whose refund is still open. */
+    boolean markHandled(Move move) {
+        Map<Long, Integer> inbox = files.isEmpty() ? Map.of() : desk.unpaidLinesInInbox();
+        File file = move.pick(files(any -> inbox.containsKey(any.id)));
+        if (file == null) {
+            return false;
+        }
+        shop.listen();
+        if (!desk.markHandled(file.id, inbox.get(file.id))) {
+            return truth.say("The unpaid lines of file " + number(file) + " have changed, so nothing is marked.");
+        }
+        truth.say("An operator marks the unpaid lines of file " + number(file) + " as handled.");
+        file.lines.stream()
+                .filter(line -> truth.acceptedUnder(line.key).stream().noneMatch(any -> any.heard == Heard.ACCEPTED))
+                .forEach(line -> handledAt.put(line.key, truth.lines.size()));
+        return true;
     }
 
-    /** The runner takes one step, or as many as it can. Returns whether it has done anything. */
+    /** The runner takes one step, or does all that it can. */
     boolean run(Move move) {
-        return move.how().equals("step") ? step() : run();
+        if (move.how().equals("step")) {
+            return step();
+        }
+        run();
+        // Even without a step, the unpaid lines were counted.
+        return !files(File::isStarted).isEmpty();
     }
 
     /** The runner does all that it can. It is never late by more than a few moves, so this comes before any time passes. */
@@ -287,7 +436,20 @@ final class BatchFiles {
         while (!violations.endScenario() && step()) {
             hasMoved = true;
         }
+        if (!files.isEmpty()) {
+            desk.countUnpaidLines();
+        }
+        files(file -> file.isCancelled).forEach(this::requireNothingLeftToCancel);
         return hasMoved;
+    }
+
+    /** A cancel that the product rejects changes nothing, so it can serve as a question. */
+    private void requireNothingLeftToCancel(File file) {
+        for (Request request : openRefunds(file)) {
+            if (product.cancel(request) == Product.Cancellation.CANCELLED) {
+                violations.inTiers1And2(request.payment(), "a cancelled batch has stopped cancelling", request.key);
+            }
+        }
     }
 
     private boolean step() {
@@ -301,16 +463,17 @@ final class BatchFiles {
         }
         truth.say("The batch runner takes a step.");
         shop.listen();
-        truth.requests.forEach(request -> request.waitsForBatchRunner = false);
         List<Request> accepted = new ArrayList<>();
-        for (File file : files(any -> any.isStarted)) {
-            desk.resume(file.id);
+        for (File file : files(File::isStarted)) {
+            if (!file.isPaused) {
+                desk.resume(file.id);
+            }
             for (LineResult result : desk.lines(file.id)) {
                 FileLine line = file.lines.get(result.line() - 1);
-                if (line.request == null && result.verdict().isPayable() && isOf(file, line)) {
-                    accept(file, line, result.amount().minor());
+                if (line.isWaiting() && isSubmitted(file, result)) {
+                    accept(file, line, result);
                     accepted.add(line.request);
-                } else if (line.request == null && result.verdict() == LineVerdict.REFUSED) {
+                } else if (line.isWaiting() && result.verdict() == LineVerdict.REFUSED) {
                     refuse(file, line, result);
                 }
             }
@@ -319,83 +482,123 @@ final class BatchFiles {
         return true;
     }
 
-    private boolean isOf(File file, FileLine line) {
-        return Long.valueOf(file.id).equals(product.batchOf(line.key));
+    /** A line whose key was withdrawn before may be stored as a cancelled refund, which asks for nothing. */
+    private boolean isSubmitted(File file, LineResult result) {
+        return Long.valueOf(file.id).equals(product.batchOf(result.key()))
+                && !(truth.isWithdrawn(result.key()) && product.plan().states().get(result.key()) == RefundState.CANCELLED);
     }
 
-    private void accept(File file, FileLine line, long cents) {
-        truth.say("  %s becomes a refund of %s.".formatted(line.key, euros(cents)));
+    private void accept(File file, FileLine line, LineResult result) {
+        long cents = result.amount().minor();
+        truth.say("  %s becomes a refund of %s.".formatted(result.key(), euros(cents)));
+        if (file.isPaused || file.isCancelled) {
+            violations.inAnyTier("a line is submitted after a pause or a cancel", result.key());
+        }
+        if (!file.confirmed.containsAll(line.shown.warnings())) {
+            violations.inAnyTier("a line with an unconfirmed warning is submitted", result.key());
+        }
         boolean needsApproval = shop.needsApproval(file.asker, line.payment(), cents);
-
-        Request request = newRequest(file, line, cents);
+        Request request = newRequest(file, line, result);
         request.needsApproval = needsApproval;
         request.approved = file.isApproved;
         request.heard = Heard.ACCEPTED;
         request.acceptedAt = truth.lines.size();
-        registrar.register(line.payment());
         request.isForAll = line.cents == null;
+        line.request = request;
+        handledAt.remove(line.key);
+        registrar.register(line.payment());
     }
 
     private void refuse(File file, FileLine line, LineResult result) {
-        truth.say("  %s is refused: %s.".formatted(line.key, result.code()));
-        if (!truth.requests(other -> other.key.equals(line.key) && other.acceptedAt > 0)
+        truth.say("  %s is refused: %s.".formatted(result.key(), result.code()));
+        line.isRefused = true;
+        if (truth.requests(other -> other.key.equals(result.key()) && other.acceptedAt > 0)
                 .isEmpty()) {
-            return;
+            newRequest(file, line, result);
         }
-        newRequest(file, line, result.amount() == null ? 0 : result.amount().minor());
         if (line.isPayable()) {
             registrar.register(line.payment());
         }
     }
 
-    /** It replaces the refused request of an earlier file under the same key. */
-    private Request newRequest(File file, FileLine line, long cents) {
-
-        line.request = new Request(line.key, file.asker, line.item, cents, file.uploadedAt);
-        line.request.isLine = true;
-        line.request.requester = "batch " + file.id;
-        truth.requests.removeIf(earlier -> earlier.key.equals(line.key));
-        truth.requests.add(line.request);
-        return line.request;
+    /** It replaces an earlier request that was refused under the same key. */
+    private Request newRequest(File file, FileLine line, LineResult result) {
+        long cents = result.amount() == null ? 0 : result.amount().minor();
+        Request request = new Request(result.key(), file.asker, line.item, cents, file.uploadedAt);
+        request.isLine = true;
+        request.requester = "batch " + file.id;
+        truth.requests.removeIf(earlier -> earlier.key.equals(request.key));
+        truth.requests.add(request);
+        return request;
     }
 
-    /** When all work has ended. */
+    /** When all work has ended. A preview holds the lines that it checks again, so the previews are cancelled first. */
     void atEnd() {
-
-        for (File file : files(any -> any.isStarted)) {
+        if (files.isEmpty()) {
+            return;
+        }
+        files(file -> !file.isStarted() && !file.isCancelled).forEach(this::cancel);
+        run();
+        Map<Long, Integer> inbox = desk.unpaidLinesInInbox();
+        Set<String> unpaidKeys = new HashSet<>();
+        for (File file : files(File::isStarted)) {
             Batch batch = desk.find(file.id);
             if (batch.state() != BatchState.CANCELLED && batch.acceptedLines() < batch.lines()) {
                 violations.inAnyTier("a line of a started batch is neither accepted nor refused", "" + batch.state());
             }
             for (FileLine line : file.lines) {
-                if (isLeftUnpaid(line)
-                        && !file.isCheckedAgain
-                        && !isInLaterFile(file, line)
-                        && !desk.isInInbox(file.id)) {
-                    violations.inTiers1And2(
-                            line.payment(), "the inbox lacks a line that a started batch has not paid", line.key);
+                if (mustBeInInbox(file, line) && unpaidKeys.add(line.key)) {
+                    requireInInbox(line, unpaidKeys, inbox);
                 }
             }
         }
     }
 
-    /** That file is checked for the line instead. */
-    private boolean isInLaterFile(File file, FileLine line) {
-        return files(later -> later.isStarted && later.id > file.id).stream()
-                .flatMap(later -> later.lines.stream())
-                .anyMatch(other -> other.key.equals(line.key));
+    private boolean mustBeInInbox(File file, FileLine line) {
+        return !isPaid(file, line)
+                && !truth.isWithdrawn(line.key)
+                && handledAt.getOrDefault(line.key, 0) < file.startedAt;
     }
 
-    /** Whether every request under the line's key and its successors was refused or has failed. */
-    private boolean isLeftUnpaid(FileLine line) {
-        boolean isPaymentRefunded = line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
+    /** The inbox shows only a number for each batch. Those of the files that list unpaid lines must add up to them. */
+    private void requireInInbox(FileLine line, Set<String> unpaidKeys, Map<Long, Integer> inbox) {
+        if (countInInbox(Set.of(line.key), inbox) == 0 || countInInbox(unpaidKeys, inbox) < unpaidKeys.size()) {
+            violations.inTiers1And2(
+                    line.payment(), "an approved line is not paid, withdrawn, handled or in the inbox", line.key);
+        }
+    }
+
+    private int countInInbox(Set<String> keys, Map<Long, Integer> inbox) {
+        return files(file -> keys.stream().anyMatch(file::lists)).stream()
+                .mapToInt(file -> inbox.getOrDefault(file.id, 0))
+                .sum();
+    }
+
+    /**
+     * Whether a refund under the line's key has its amount, or another file has corrected that amount. The {@link Checker} follows such a
+     * refund from there, even if it is open or has come back.
+     */
+    private boolean isPaid(File file, FileLine line) {
+        List<FileLine> versions = files(other -> other.startedAt >= file.startedAt || (other.isStarted() && other.id > file.id)).stream()
+                .flatMap(other -> other.lines.stream())
+                .filter(other -> other.key.equals(line.key))
+                .toList();
+        return versions.stream().anyMatch(this::isPaymentRefunded)
+                || truth.acceptedUnder(line.key).stream()
+                        .filter(refund -> refund.heard != Heard.FAILED && refund.heard != Heard.CANCELLED)
+                        .anyMatch(refund -> versions.stream().anyMatch(version -> version.isAmountOf(refund)));
+    }
+
+    private boolean isPaymentRefunded(FileLine line) {
+        return line.shown.verdict() == LineVerdict.ALREADY_REFUNDED
                 && truth.payoutsOf(line.payment(), any -> true).stream()
                                 .mapToLong(payout -> payout.cents)
                                 .sum()
                         >= truth.captured[line.payment()];
-        return !isPaymentRefunded
-                && truth.requests(request -> request.key.startsWith(line.key) && request.acceptedAt > 0).stream()
-                        .allMatch(request -> request.heard == Heard.FAILED && !request.closedByHand);
+    }
+
+    private int number(File file) {
+        return files.indexOf(file) + 1;
     }
 
     private List<File> files(Predicate<File> which) {

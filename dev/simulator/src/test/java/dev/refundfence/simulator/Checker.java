@@ -66,6 +66,7 @@ final class Checker {
             violations.inAnyTier("a send starts for a key that the shop has declared as paid", request.key);
         }
         require(request, !request.isWithdrawn, "a send starts after its cancel");
+        require(request, !truth.isWithdrawn(request.key), "a withdrawn line is paid");
         require(request, !isKnownAsDisputed(payment), "a send starts while the payment is disputed");
         requireNoKnownDuplicate(request, "a send");
         long gone = truth.payoutsOf(payment, Payout::isLive).stream()
@@ -84,6 +85,7 @@ final class Checker {
 
     void manualPayoutStarts(Request request) {
         require(request, !request.isWithdrawn, "a manual payout starts after its cancel");
+        require(request, !truth.isWithdrawn(request.key), "a withdrawn line is paid by a manual payout");
         require(request, !truth.hanging.contains(request), "a manual payout starts while a send may still arrive");
         requireNoKnownDuplicate(request, "a manual payout");
     }
@@ -213,6 +215,21 @@ final class Checker {
                 "a refund is cancelled although its send may pay it");
     }
 
+    /** The product has confirmed that the line with this key is withdrawn. */
+    void lineWithdrawn(String key) {
+        for (Request request : truth.acceptedUnder(key)) {
+            require(request, request.heard != Heard.ACCEPTED, "a withdrawn line has an open refund");
+        }
+    }
+
+    void withdrawalRejected(String key, int payment) {
+        List<Request> refunds = truth.acceptedUnder(key);
+        if (refunds.stream().allMatch(request -> request.heard == Heard.CANCELLED)) {
+            violations.inTiers1And2(payment, "a line without a refund cannot be withdrawn", key);
+        }
+        refunds.stream().filter(request -> request.heard == Heard.ACCEPTED).forEach(this::cancelRejected);
+    }
+
     // Tier 1: no needless wait, and no needless person
 
     /** Before the clock moves to {@code then}. The workers have done all that is due. */
@@ -275,7 +292,7 @@ final class Checker {
 
     /** Whether a lookup or a resend settles an unanswered send, if nothing else has gone wrong with it or delayed it. */
     private boolean canBeSettled(Request request) {
-        if (request.sendFaults > 1 || truth.wasHeldUp || request.isOfCancelledBatch) {
+        if (request.sendFaults > 1 || truth.wasHeldUp) {
             return false;
         }
         boolean wasPaidAtOnce = truth.sentFor(request).stream()
@@ -351,8 +368,7 @@ final class Checker {
         return switch (request.heard) {
             case ACCEPTED, REFUSED -> null;
             case SUCCEEDED -> paid == request.heardCents ? null : "a refund that was reported as paid is not";
-            case CANCELLED ->
-                request.isWithdrawn || request.isOfCancelledBatch ? null : "a refund is cancelled for no reason";
+            case CANCELLED -> request.isWithdrawn ? null : "a refund is cancelled for no reason";
             case PAID_ANOTHER_WAY -> isCovered(request) ? null : "a refund that was paid another way is not";
             case RETURNED -> isCovered(request) ? null : "a returned refund is unpaid";
             case FAILED -> problemOfFailure(request);
@@ -363,7 +379,6 @@ final class Checker {
     private String problemOfFailure(Request request) {
         boolean hasCause = request.refusal != null
                 || request.closedByHand
-                || request.isOfCancelledBatch
                 || request.inKronur
                 || truth.debit(request.payment()) == BankDebit.State.FAILED
                 || truth.hasPayout(request.payment(), payout -> payout.request == request);

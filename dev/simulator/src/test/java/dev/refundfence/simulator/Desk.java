@@ -5,13 +5,13 @@ import static dev.refundfence.simulator.Product.PROVIDER;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.intake.AloneLimits;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundQueries;
 import dev.refundfence.engine.report.WorkList;
@@ -378,7 +378,7 @@ final class Desk {
     /** Returns whether the refund is cancelled. */
     boolean cancel(Request request) {
         product.tick();
-        return new Cancellations(transactions).cancelAsOperator(Product.key(request), FIRST)
+        return new Withdrawals(transactions).cancelAsOperator(Product.key(request), FIRST)
                 instanceof CancelAnswer.Cancelled;
     }
 

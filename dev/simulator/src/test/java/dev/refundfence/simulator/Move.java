@@ -99,10 +99,15 @@ record Move(Kind kind, String how, int which) {
         // Batches
         BATCH(100, 5, LINES),
         OPERATORS_BATCH(50, 3, LINES),
-        START_BATCH(100, 15, ""),
+        LIST_USED_KEY(60, 6, "same 25 all"),
+        START_BATCH(100, 15, "careful careful careful unconfirmed"),
         RUN_BATCH(100, 15, "fully fully step"),
         CANCEL_BATCH(40, 4, ""),
-        CORRECT_BATCH(80, 10, "same all again"),
+        PAUSE_BATCH(40, 6, "operator shop"),
+        RESUME_BATCH(80, 6, ""),
+        WITHDRAW_LINE(50, 5, "shop operator page"),
+        MARK_HANDLED(60, 10, ""),
+        CORRECT_BATCH(80, 10, "same all whole again again"),
         // Single requests that depend on the balance
         ASK_FOR_ALL(50, 6, "unseen seen"),
         ASK_AS_SEEN(50, 6, "30 30 25 70"),

@@ -188,9 +188,14 @@ final class Play implements Workers.Surroundings {
             case CORRECT -> registrar.correct(move);
             case BATCH -> batches.upload(move, Asker.SHOP);
             case OPERATORS_BATCH -> batches.upload(move, Asker.OPERATOR);
+            case LIST_USED_KEY -> batches.uploadUsedKey(move);
             case START_BATCH -> batches.start(move);
             case RUN_BATCH -> batches.run(move);
             case CANCEL_BATCH -> batches.cancel(move);
+            case PAUSE_BATCH -> batches.pause(move);
+            case RESUME_BATCH -> batches.resume(move);
+            case WITHDRAW_LINE -> batches.withdraw(move);
+            case MARK_HANDLED -> batches.markHandled(move);
             case CORRECT_BATCH -> batches.uploadCorrected(move);
             case ASK_FOR_ALL -> shop.askForAll(move);
             case ASK_AS_SEEN -> shop.askAsSeen(move);
@@ -284,6 +289,7 @@ final class Play implements Workers.Surroundings {
         workers.work();
         shop.clearMarks();
         pauses.resume();
+        batches.resumeAll();
         rest();
         settle();
     }

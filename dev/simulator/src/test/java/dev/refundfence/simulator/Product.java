@@ -10,6 +10,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchRunner;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.calls.OutflowCalls;
@@ -28,7 +29,6 @@ import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OrphanMatcher;
 import dev.refundfence.engine.inbox.OutflowLookUps;
-import dev.refundfence.engine.intake.Cancellations;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -107,7 +107,7 @@ class Product {
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
                    COALESCE(review_reason, waits_for), state,
-                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL OR batch_status = 'cancelled'
+                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL
                        OR (state = 'cancelled' AND closed_at = created_at)))
               FROM refund_jobs j WHERE NOT refused
             UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
@@ -386,7 +386,7 @@ class Product {
 
     Cancellation cancel(Request request) {
         tick();
-        return switch (new Cancellations(transactions).cancel(key(request))) {
+        return switch (new Withdrawals(transactions).cancel(key(request))) {
             case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
             case CancelAnswer.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
             case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;

@@ -206,6 +206,7 @@ final class Shop {
                 && request.heard == Heard.REFUSED
                 && !request.isLine
                 && !request.isWithdrawn
+                && !truth.isWithdrawn(request.key)
                 && request.seenCents == null);
         for (Request request : rejected) {
             List<Request> ofItem = truth.requests(other -> other.item == request.item);
@@ -287,6 +288,9 @@ final class Shop {
     boolean cancelled(Request request) {
         request.heard = Heard.CANCELLED;
         request.isWithdrawn = true;
+        if (request.isLine) {
+            truth.withdrawnKeys.add(Truth.firstKey(request.key));
+        }
         checker.cancelled(request);
         return true;
     }
@@ -294,11 +298,21 @@ final class Shop {
     /** Receives the events that are waiting. */
     void listen() {
         for (Product.Event event : product.events()) {
+            // A withdrawn line that its batch still submits is stored as cancelled at once.
+            if (event.heard() == Heard.CANCELLED
+                    && truth.isWithdrawn(event.key())
+                    && truth.requests(known -> known.key.equals(event.key())).isEmpty()) {
+                continue;
+            }
             Request request = truth.request(event.key());
             if (request.acceptedAt > 0) {
                 request.heard = event.heard();
                 request.heardCents = event.cents();
                 request.events.add(event.heard());
+                if (event.heard() == Heard.CANCELLED && (request.isOfCancelledBatch || truth.isWithdrawn(request.key))) {
+                    request.isWithdrawn = true;
+                    checker.cancelled(request);
+                }
 
                 String amount = event.heard() == Heard.SUCCEEDED ? ": " + euros(event.cents()) : "";
                 truth.say("  (" + request.key + " " + event.heard().words + amount + ".)");

@@ -66,6 +66,30 @@ enum Theme {
     MONEY_RETURNS(2, "next_send? ask:25@2 dashboard? batch return? ask? start_batch run_batch", "return correct_batch"),
     WRONG_FILE(3, "pause batch start_batch run_batch cancel_batch batch start_batch? resume?", "correct_batch"),
     LINE_IN_TROUBLE(2, "next_send stall? batch start_batch run_batch cancel_batch?", "wake wait correct_batch"),
+    WITHDRAWN_EARLY(2, "batch withdraw_line start_batch? run_batch? correct_batch?", "start_batch correct_batch"),
+    PAUSED_BATCH(
+            3,
+            "pause? batch start_batch run_batch? pause_batch withdraw_line? run_batch wait? resume_batch?",
+            "resume_batch cancel_batch correct_batch"),
+    WITHDRAWN_LATE(
+            3,
+            "pause? next_send? stall? batch start_batch run_batch return? withdraw_line correct_batch start_batch",
+            "wake resume decide"),
+    WITHDRAWN_BEFORE_RECHECK(
+            3,
+            "pause batch start_batch run_batch? cancel_batch correct_batch? withdraw_line correct_batch? start_batch resume",
+            "start_batch correct_batch"),
+    HANDLED_THEN_CORRECTED(
+            4,
+            "pause batch start_batch run_batch? cancel_batch run_batch mark_handled correct_batch start_batch resume?",
+            "cancel_batch mark_handled dashboard"),
+    TWO_PREVIEWS(
+            2,
+            "pause? batch correct_batch start_batch@1 cancel_batch@1 run_batch mark_handled? start_batch",
+            "cancel_batch mark_handled"),
+    REJECTED_KEY(2, "ask:30 ask:100@1 list_used_key start_batch run_batch?", "withdraw_line correct_batch"),
+    FAILED_KEY(
+            2, "next_send:declined? ask return? list_used_key start_batch", "withdraw_line correct_batch decide"),
     ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? ask_for_all", "return"),
     SECOND_CLICK(2, "next_send? ask_as_seen dashboard? click_again", "cancel"),
 
@@ -169,7 +193,7 @@ enum Theme {
                 moves.addAll(tries(random, amount).subList(0, random.nextInt(3)));
             } else if (!word.endsWith("?") || random.nextBoolean()) {
                 Move move = Move.parse(word.replace("?", ""));
-                moves.add(word.contains(":") ? move : draw(move.kind(), random, amount));
+                moves.add(word.contains(":") || word.contains("@") ? move : draw(move.kind(), random, amount));
             }
         }
         return moves;

@@ -51,6 +51,9 @@ final class Truth {
     /** The requests whose send hangs in the network, and may still move money. */
     final List<Request> hanging = new ArrayList<>();
 
+    /** The keys whose withdrawal the product has confirmed. No successor of them may be paid either. */
+    final Set<String> withdrawnKeys = new HashSet<>();
+
     /** The payments that the shop has marked as disputed. */
     final Set<Integer> marked = new HashSet<>();
 
@@ -188,9 +191,6 @@ final class Truth {
 
         boolean isOfCancelledBatch;
 
-        /** Whether its batch is being cancelled, so that the dispatcher skips it. */
-        boolean waitsForBatchRunner;
-
         boolean inKronur;
         boolean approved;
 
@@ -208,7 +208,7 @@ final class Truth {
         /** Whether operators have said that nothing moved, or have booked something in its place. */
         boolean closedByHand;
 
-        /** Whether the shop or an operator has cancelled or rejected it, or its batch was cancelled before its first send. */
+        /** Whether the shop or an operator has cancelled or rejected it, or it was cancelled with its batch. */
         boolean isWithdrawn;
         /** Whether the provider has declined it for a reason of its own, and not because of a dispute or another refund. */
         boolean wasDeclined;
@@ -405,6 +405,20 @@ final class Truth {
 
     List<Request> requests(Predicate<Request> which) {
         return requests.stream().filter(which).toList();
+    }
+
+    /** The accepted requests under a file's key and its successors. */
+    List<Request> acceptedUnder(String key) {
+        return requests(request -> request.acceptedAt > 0 && firstKey(request.key).equals(key));
+    }
+
+    /** The key as a file lists it: {@code f1-1} for {@code f1-1:again}. */
+    static String firstKey(String key) {
+        return key.replace(":again", "");
+    }
+
+    boolean isWithdrawn(String key) {
+        return withdrawnKeys.contains(firstKey(key));
     }
 
     List<Request> requestsOf(int ofPayment) {

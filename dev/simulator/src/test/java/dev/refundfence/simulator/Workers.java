@@ -153,10 +153,7 @@ final class Workers implements Product.Wire {
     }
 
     private Stream<Open> timers() {
-        return plan().refunds().stream()
-                .filter(open -> open.dueAt() != null
-                        && !turnedAway.contains(open)
-                        && !truth.request(open.key()).waitsForBatchRunner);
+        return plan().refunds().stream().filter(open -> open.dueAt() != null && !turnedAway.contains(open));
     }
 
     /** Lets that time pass, with the work that falls due in it. */
