@@ -110,8 +110,7 @@ final class BatchDesk {
     boolean start(Batch batch, Set<LineWarning> confirmed) {
         product.tick();
         Actor actor = batch.needsApproval() ? Actor.operator(Desk.SECOND) : Actor.caller(Product.SHOP);
-        return batches.start(batch.id(), actor, batch.digest(), confirmed)
-                instanceof Batches.Answer.Done;
+        return batches.start(batch.id(), actor, batch.digest(), confirmed) instanceof Batches.Answer.Done;
     }
 
     boolean pause(long id, boolean byOperator) {
@@ -149,7 +148,8 @@ final class BatchDesk {
 
     boolean cancelKeyAsOperator(String key) {
         product.tick();
-        return isCancelled(withdrawals.cancelAsOperator(new RefundKey(Product.SHOP, new OperationKey(key)), Desk.FIRST));
+        return isCancelled(
+                withdrawals.cancelAsOperator(new RefundKey(Product.SHOP, new OperationKey(key)), Desk.FIRST));
     }
 
     /** An operator withdraws a checked line on its page. */

@@ -71,7 +71,8 @@ final class BatchFiles {
         /** Whether the refund is for the amount that this line asks for. */
         boolean isAmountOf(Request refund) {
             return cents == null
-                    ? refund.isForAll || (shown.amount() != null && shown.amount().minor() == refund.cents)
+                    ? refund.isForAll
+                            || (shown.amount() != null && shown.amount().minor() == refund.cents)
                     : cents == refund.cents;
         }
     }
@@ -150,10 +151,8 @@ final class BatchFiles {
     /** A file lists the key of a single request that was rejected, has failed, has come back or was cancelled. */
     boolean uploadUsedKey(Move move) {
         shop.listen();
-        Request used = move.pick(truth.requests(request -> request.asker == Asker.SHOP
-                && !request.isLine
-                && isOwed(request.item)
-                && !waitsInAFile(request.item)));
+        Request used = move.pick(truth.requests(request ->
+                request.asker == Asker.SHOP && !request.isLine && isOwed(request.item) && !waitsInAFile(request.item)));
         if (used == null) {
             return false;
         }
@@ -485,7 +484,8 @@ final class BatchFiles {
     /** A line whose key was withdrawn before may be stored as a cancelled refund, which asks for nothing. */
     private boolean isSubmitted(File file, LineResult result) {
         return Long.valueOf(file.id).equals(product.batchOf(result.key()))
-                && !(truth.isWithdrawn(result.key()) && product.plan().states().get(result.key()) == RefundState.CANCELLED);
+                && !(truth.isWithdrawn(result.key())
+                        && product.plan().states().get(result.key()) == RefundState.CANCELLED);
     }
 
     private void accept(File file, FileLine line, LineResult result) {
@@ -579,10 +579,11 @@ final class BatchFiles {
      * refund from there, even if it is open or has come back.
      */
     private boolean isPaid(File file, FileLine line) {
-        List<FileLine> versions = files(other -> other.startedAt >= file.startedAt || (other.isStarted() && other.id > file.id)).stream()
-                .flatMap(other -> other.lines.stream())
-                .filter(other -> other.key.equals(line.key))
-                .toList();
+        List<FileLine> versions =
+                files(other -> other.startedAt >= file.startedAt || (other.isStarted() && other.id > file.id)).stream()
+                        .flatMap(other -> other.lines.stream())
+                        .filter(other -> other.key.equals(line.key))
+                        .toList();
         return versions.stream().anyMatch(this::isPaymentRefunded)
                 || truth.acceptedUnder(line.key).stream()
                         .filter(refund -> refund.heard != Heard.FAILED && refund.heard != Heard.CANCELLED)

@@ -309,7 +309,8 @@ final class Shop {
                 request.heard = event.heard();
                 request.heardCents = event.cents();
                 request.events.add(event.heard());
-                if (event.heard() == Heard.CANCELLED && (request.isOfCancelledBatch || truth.isWithdrawn(request.key))) {
+                if (event.heard() == Heard.CANCELLED
+                        && (request.isOfCancelledBatch || truth.isWithdrawn(request.key))) {
                     request.isWithdrawn = true;
                     checker.cancelled(request);
                 }

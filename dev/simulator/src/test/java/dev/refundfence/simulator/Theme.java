@@ -88,8 +88,7 @@ enum Theme {
             "pause? batch correct_batch start_batch@1 cancel_batch@1 run_batch mark_handled? start_batch",
             "cancel_batch mark_handled"),
     REJECTED_KEY(2, "ask:30 ask:100@1 list_used_key start_batch run_batch?", "withdraw_line correct_batch"),
-    FAILED_KEY(
-            2, "next_send:declined? ask return? list_used_key start_batch", "withdraw_line correct_batch decide"),
+    FAILED_KEY(2, "next_send:declined? ask return? list_used_key start_batch", "withdraw_line correct_batch decide"),
     ALL_THAT_IS_LEFT(3, "webhooks? next_send? ask? dashboard? return? ask_for_all", "return"),
     SECOND_CLICK(2, "next_send? ask_as_seen dashboard? click_again", "cancel"),
 

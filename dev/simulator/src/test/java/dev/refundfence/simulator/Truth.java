@@ -409,7 +409,8 @@ final class Truth {
 
     /** The accepted requests under a file's key and its successors. */
     List<Request> acceptedUnder(String key) {
-        return requests(request -> request.acceptedAt > 0 && firstKey(request.key).equals(key));
+        return requests(
+                request -> request.acceptedAt > 0 && firstKey(request.key).equals(key));
     }
 
     /** The key as a file lists it: {@code f1-1} for {@code f1-1:again}. */
