@@ -359,9 +359,11 @@ CREATE INDEX ix_cases_open ON cases (accepted, reason, opened_at, job_id);
 
 -- A request and a cancel both insert their operation key here, so the primary key decides which came first. A key without
 -- a refund is a tombstone: its request is stored as cancelled when it arrives (OperationKeys).
+-- waived: the key's refund has failed or come back, and its requester has said that it is no longer owed.
 CREATE TABLE operation_keys (
     caller        VARCHAR(64)  NOT NULL,
     operation_key VARCHAR(128) NOT NULL,
+    waived        BOOLEAN      NOT NULL DEFAULT FALSE,
     created_at    DATETIME(6)  NOT NULL,
     CONSTRAINT pk_operation_keys PRIMARY KEY (caller, operation_key)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;

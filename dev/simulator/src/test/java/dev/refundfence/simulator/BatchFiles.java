@@ -8,6 +8,7 @@ import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The shop and the operators who refund from files, and the batch runner. A line becomes a {@link Request} when the product accepts or
@@ -533,7 +535,7 @@ final class BatchFiles {
     }
 
     /** When all work has ended. A preview holds the lines that it checks again, so the previews are cancelled first. */
-    void atEnd() {
+    void atEnd(Supplier<List<Case>> refundsInInbox) {
         if (files.isEmpty()) {
             return;
         }
@@ -547,7 +549,7 @@ final class BatchFiles {
                 violations.inAnyTier("a line of a started batch is neither accepted nor refused", "" + batch.state());
             }
             for (FileLine line : file.lines) {
-                if (mustBeInInbox(file, line) && unpaidKeys.add(line.key)) {
+                if (mustBeInInbox(file, line) && !hasOwnItem(line, refundsInInbox) && unpaidKeys.add(line.key)) {
                     requireInInbox(line, unpaidKeys, inbox);
                 }
             }
@@ -558,6 +560,12 @@ final class BatchFiles {
         return !isPaid(file, line)
                 && !truth.isWithdrawn(line.key)
                 && handledAt.getOrDefault(line.key, 0) < file.startedAt;
+    }
+
+    /** For example, a refund that has come back is in the inbox by itself. */
+    private static boolean hasOwnItem(FileLine line, Supplier<List<Case>> inbox) {
+        return inbox.get().stream()
+                .anyMatch(item -> item.key() != null && Truth.firstKey(item.key()).equals(line.key));
     }
 
     /** The inbox shows only a number for each batch. Those of the files that list unpaid lines must add up to them. */
@@ -574,19 +582,15 @@ final class BatchFiles {
                 .sum();
     }
 
-    /**
-     * Whether a refund under the line's key has its amount, or another file has corrected that amount. The {@link Checker} follows such a
-     * refund from there, even if it is open or has come back.
-     */
+    /** Whether a refund under the line's key has its amount, or that of a file that was started later. The {@link Checker} follows it. */
     private boolean isPaid(File file, FileLine line) {
-        List<FileLine> versions =
-                files(other -> other.startedAt >= file.startedAt || (other.isStarted() && other.id > file.id)).stream()
-                        .flatMap(other -> other.lines.stream())
+        List<FileLine> versions = files(other -> other.startedAt >= file.startedAt).stream()
+                .flatMap(other -> other.lines.stream())
                         .filter(other -> other.key.equals(line.key))
                         .toList();
         return versions.stream().anyMatch(this::isPaymentRefunded)
                 || truth.acceptedUnder(line.key).stream()
-                        .filter(refund -> refund.heard != Heard.FAILED && refund.heard != Heard.CANCELLED)
+                        .filter(refund -> !refund.heard.isUnpaid())
                         .anyMatch(refund -> versions.stream().anyMatch(version -> version.isAmountOf(refund)));
     }
 

@@ -276,7 +276,7 @@ final class Play implements Workers.Surroundings {
             checkResult();
         }
         checker.requireAnnounced(product::announcedOutsideMoney);
-        batches.atEnd();
+        batches.atEnd(desk::inbox);
         restore.atEnd();
     }
 

@@ -96,7 +96,7 @@ public final class Withdrawals {
         }
         RefundKey current = key;
         CancelAnswer answer = first instanceof CancelAnswer.NotFound ? cancel.apply(key) : first;
-        while (hasSuccessor(current, answer)) {
+        while (hasSuccessor(current, answer) && cancellations.waiveIfUnpaid(current)) {
             current = successorOf(current);
             answer = cancel.apply(current);
         }

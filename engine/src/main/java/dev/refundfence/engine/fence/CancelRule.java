@@ -46,6 +46,11 @@ public final class CancelRule {
                 && outflows.stream().noneMatch(Outflow::lowersBalance);
     }
 
+    /** Whether a refund that has failed or come back may have been paid since, for example by a manual payout that awaits its approval. */
+    public static boolean mayBePaidAfterFailure(LockedRefund refund) {
+        return refund.hasWaitingProposal() || refund.outflows().stream().anyMatch(Outflow::lowersBalance);
+    }
+
     /**
      * Closes the refund as cancelled by {@code actor}. Check {@link #canCancel} first.
      *

@@ -84,7 +84,7 @@ public final class Transitions {
         }
         setStateAndDependentColumns(refund.row, to, refund.now());
         if (to.isClosed()) {
-            Waits.set(refund.row, followUp(refund, cause), refund.now());
+            Waits.set(refund.row, followUp(refund, transition.from(), cause), refund.now());
         }
         if (to.isClosed() && (to != RefundState.SUCCEEDED || refund.row.getRefused())) {
             refund.row.setEndedUnpaid(true);
@@ -112,10 +112,16 @@ public final class Transitions {
      * and the provider declines them an hour later. Operators need no reminder of their own rejection or decision. Other
      * requesters follow up on their refunds themselves.
      */
-    private static @Nullable WaitsFor followUp(LockedRefund refund, TransitionCause cause) {
+    private static @Nullable WaitsFor followUp(LockedRefund refund, @Nullable RefundState from, TransitionCause cause) {
         String code = refund.row.getFailureCode();
         if (refund.state() == RefundState.RETURNED) {
             return WaitsFor.Simple.RETURNED;
+        }
+        // Only the shop hears of it if a refund that counted as paid fails after all. A file may have ended long ago.
+        if (cause == TransitionCause.CONFIRM_NOTHING_MOVED
+                && from != RefundState.MANUAL_REVIEW
+                && !(PaymentTables.requester(refund.row) instanceof Requester.Shop)) {
+            return WaitsFor.Simple.UNPAID;
         }
         boolean isNewsToOperators = cause == TransitionCause.FAILED
                 || (cause == TransitionCause.CANCELLED

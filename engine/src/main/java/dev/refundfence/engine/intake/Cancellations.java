@@ -9,6 +9,7 @@ import dev.refundfence.engine.db.RecoveryMode;
 import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.CancelRule;
+import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.CancelAnswer.AlreadyBegun;
@@ -86,6 +87,28 @@ public final class Cancellations {
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
             return cancel(refund, operator, null);
+        });
+    }
+
+    /**
+     * Records that a refund which has failed or come back is no longer owed, for example because the customer has taken a voucher. It leaves
+     * the inbox, and operators cannot pay it by a manual payout. Its state stays. Does nothing for any other refund. Idempotent.
+     *
+     * @return false if the refund may have been paid since its failure; nothing is changed then
+     */
+    public boolean waiveIfUnpaid(RefundKey key) {
+        return transactions.write(sql -> {
+            RecoveryMode.requireOff(sql);
+            LockedRefund refund = LockedRefund.lock(sql, key);
+            if (refund == null || (refund.state() != RefundState.FAILED && refund.state() != RefundState.RETURNED)) {
+                return true;
+            }
+            if (CancelRule.mayBePaidAfterFailure(refund)) {
+                return false;
+            }
+            OperationKeys.markWaived(sql, key);
+            Jobs.markHandled(sql, refund.row().getId());
+            return true;
         });
     }
 

@@ -24,4 +24,12 @@ final class OperationKeys {
                 .execute();
         return rows == 1;
     }
+
+    static void markWaived(DSLContext sql, RefundKey key) {
+        sql.update(OPERATION_KEYS)
+                .set(OPERATION_KEYS.WAIVED, true)
+                .where(OPERATION_KEYS.CALLER.eq(key.caller().value()))
+                .and(OPERATION_KEYS.OPERATION_KEY.eq(key.operationKey().value()))
+                .execute();
+    }
 }

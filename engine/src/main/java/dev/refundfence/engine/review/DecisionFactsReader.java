@@ -256,6 +256,7 @@ final class DecisionFactsReader {
                 toSendHistory(history),
                 history.observations().size(),
                 !history.unread().isEmpty(),
+                related.isWaived(row),
                 related.seenMinorOfLatest(row, Resolution.BOTH_OWED),
                 related.seenMinorOfLatest(row, Resolution.ALREADY_PAID),
                 toApproval(row, related));

@@ -1,6 +1,7 @@
 package dev.refundfence.engine.review;
 
 import static dev.refundfence.engine.schema.Tables.CASES;
+import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,6 +45,7 @@ final class RelatedRows {
     private final Map<Payment.ProviderRef, List<DisputeReportsRecord>> disputeReports;
     private final Map<String, List<ReviewResolutionsRecord>> resolutionsByPayment;
     private final Map<Long, List<String>> approvedDigests;
+    private final Set<String> waivedKeys;
     private final Map<String, Integer> outflowWebhooks;
     private final Map<String, Integer> disputeLines;
 
@@ -74,6 +77,7 @@ final class RelatedRows {
                         .from(REVIEW_RESOLUTIONS)
                         .where(REVIEW_RESOLUTIONS.JOB_ID.in(refundIds), PaymentTables.IS_APPROVED_SEND)
                         .fetchGroups(REVIEW_RESOLUTIONS.JOB_ID, REVIEW_RESOLUTIONS.REQUEST_HASH);
+        waivedKeys = readWaivedKeys(sql, caller, refunds);
         Condition ofPayments = OUTFLOWS.CALLER.eq(caller).and(OUTFLOWS.PAYMENT_ID.in(paymentsAsSubjects));
         outflowWebhooks = paymentsAsSubjects.isEmpty() ? Map.of() : countOutflowWebhooks(sql, ofPayments);
         disputeLines = paymentsAsSubjects.isEmpty() ? Map.of() : countDisputeLines(sql, ofPayments);
@@ -96,6 +100,20 @@ final class RelatedRows {
                         .from(REFUND_JOBS)
                         .where(REFUND_JOBS.ID.in(refundIds))
                         .fetchMap(REFUND_JOBS.ID, REFUND_JOBS.OPERATION_KEY);
+    }
+
+    private static Set<String> readWaivedKeys(DSLContext sql, String caller, List<RefundJobsRecord> refunds) {
+        List<String> keys = refunds.stream()
+                .filter(RefundJobsRecord::getEndedUnpaid)
+                .map(RefundJobsRecord::getOperationKey)
+                .toList();
+        return keys.isEmpty()
+                ? Set.of()
+                : sql.select(OPERATION_KEYS.OPERATION_KEY)
+                        .from(OPERATION_KEYS)
+                        .where(OPERATION_KEYS.CALLER.eq(caller), OPERATION_KEYS.OPERATION_KEY.in(keys))
+                        .and(OPERATION_KEYS.WAIVED.isTrue())
+                        .fetchSet(OPERATION_KEYS.OPERATION_KEY);
     }
 
     private static Map<String, Integer> countOutflowWebhooks(DSLContext sql, Condition ofPayments) {
@@ -154,6 +172,10 @@ final class RelatedRows {
                 .max(Comparator.comparing(ReviewResolutionsRecord::getId))
                 .map(ReviewResolutionsRecord::getSeenMinor)
                 .orElse(0L);
+    }
+
+    boolean isWaived(RefundJobsRecord refund) {
+        return waivedKeys.contains(refund.getOperationKey());
     }
 
     /** What the approved proposals to send the refund have covered. */

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentRequest the request under the refund's present idempotency key; null if none was sent, or if it is erased
  * @param reportCount how many replies, webhooks and settlement lines about the refund are stored
  * @param hasUnreadEvidence whether there is a report that no worker has evaluated yet
+ * @param isWaived whether the refund has failed or come back, and its requester has said that it is no longer owed
  * @param bothOwedMinor the external money about which operators have last answered {@code both_owed}; 0 if they have not
  * @param seenAtAlreadyPaidMinor what the refund had seen when operators last answered {@code already_paid}; 0 if they have not
  */
@@ -27,6 +28,7 @@ public record RefundUnderReview(
         SendHistory sends,
         int reportCount,
         boolean hasUnreadEvidence,
+        boolean isWaived,
         long bothOwedMinor,
         long seenAtAlreadyPaidMinor,
         Approval approval) {
