@@ -349,12 +349,8 @@ final class BatchFiles {
 
     boolean cancel(Move move) {
         File file = move.pick(files(any -> !any.isCancelled));
-        return file != null && cancel(file);
-    }
-
-    private boolean cancel(File file) {
         shop.listen();
-        if (!desk.cancel(file.id)) {
+        if (file == null || !desk.cancel(file.id)) {
             return false;
         }
         truth.say("An operator cancels file " + number(file) + ".");
@@ -379,7 +375,7 @@ final class BatchFiles {
         Listed listed = move.pick(files.reversed().stream()
                 .flatMap(file -> file.lines.stream().map(line -> new Listed(file, line)))
                 .filter(any -> !truth.isWithdrawn(any.line().key))
-                .filter(any -> any.line().shown != null || !move.how().equals("page"))
+                .filter(any -> !move.how().equals("page") || isOfferedOnPage(any.file(), any.line()))
                 .toList());
         if (listed == null) {
             return false;
@@ -401,6 +397,10 @@ final class BatchFiles {
         shop.listen();
         checker.lineWithdrawn(line.key);
         return true;
+    }
+
+    private boolean isOfferedOnPage(File file, FileLine line) {
+        return line.shown != null && desk.lines(file.id).get(line.shown.line() - 1).hasOwnKey();
     }
 
     /** An operator takes a batch out of the inbox. That says nothing about the lines whose refund is still open. */
@@ -534,12 +534,11 @@ final class BatchFiles {
         return request;
     }
 
-    /** When all work has ended. A preview holds the lines that it checks again, so the previews are cancelled first. */
+    /** When all work has ended. */
     void atEnd(Supplier<List<Case>> refundsInInbox) {
         if (files.isEmpty()) {
             return;
         }
-        files(file -> !file.isStarted() && !file.isCancelled).forEach(this::cancel);
         run();
         Map<Long, Integer> inbox = desk.unpaidLinesInInbox();
         Set<String> unpaidKeys = new HashSet<>();
