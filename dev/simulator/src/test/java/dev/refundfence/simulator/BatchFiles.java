@@ -400,7 +400,8 @@ final class BatchFiles {
     }
 
     private boolean isOfferedOnPage(File file, FileLine line) {
-        return line.shown != null && desk.lines(file.id).get(line.shown.line() - 1).hasOwnKey();
+        return line.shown != null
+                && desk.lines(file.id).get(line.shown.line() - 1).hasOwnKey();
     }
 
     /** An operator takes a batch out of the inbox. That says nothing about the lines whose refund is still open. */
@@ -564,7 +565,8 @@ final class BatchFiles {
     /** For example, a refund that has come back is in the inbox by itself. */
     private static boolean hasOwnItem(FileLine line, Supplier<List<Case>> inbox) {
         return inbox.get().stream()
-                .anyMatch(item -> item.key() != null && Truth.firstKey(item.key()).equals(line.key));
+                .anyMatch(
+                        item -> item.key() != null && Truth.firstKey(item.key()).equals(line.key));
     }
 
     /** The inbox shows only a number for each batch. Those of the files that list unpaid lines must add up to them. */
@@ -585,8 +587,8 @@ final class BatchFiles {
     private boolean isPaid(File file, FileLine line) {
         List<FileLine> versions = files(other -> other.startedAt >= file.startedAt).stream()
                 .flatMap(other -> other.lines.stream())
-                        .filter(other -> other.key.equals(line.key))
-                        .toList();
+                .filter(other -> other.key.equals(line.key))
+                .toList();
         return versions.stream().anyMatch(this::isPaymentRefunded)
                 || truth.acceptedUnder(line.key).stream()
                         .filter(refund -> !refund.heard.isUnpaid())

@@ -370,7 +370,8 @@ final class Checker {
             case SUCCEEDED -> paid == request.heardCents ? null : "a refund that was reported as paid is not";
             case CANCELLED -> request.isWithdrawn ? null : "a refund is cancelled for no reason";
             case PAID_ANOTHER_WAY -> isCovered(request) ? null : "a refund that was paid another way is not";
-            case RETURNED -> isCovered(request) || truth.isWithdrawn(request.key) ? null : "a returned refund is unpaid";
+            case RETURNED ->
+                isCovered(request) || truth.isWithdrawn(request.key) ? null : "a returned refund is unpaid";
             case FAILED -> problemOfFailure(request);
         };
     }

@@ -13,7 +13,6 @@ import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.jooq.Condition;

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import org.jooq.Record2;
-import org.jooq.Result;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
@@ -32,6 +30,8 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
+import org.jooq.Record2;
+import org.jooq.Result;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -155,7 +155,9 @@ final class CheckedPayments implements KnownPayments {
     }
 
     void noteWithdrawn(String paymentId, String key) {
-        withdrawnKeysByPayment.computeIfAbsent(paymentId, first -> new HashSet<>()).add(key);
+        withdrawnKeysByPayment
+                .computeIfAbsent(paymentId, first -> new HashSet<>())
+                .add(key);
     }
 
     /** Reads a registered payment again, after its records have changed. */

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import org.jooq.Condition;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 
 import dev.refundfence.engine.db.Inserts;
@@ -12,6 +11,7 @@ import dev.refundfence.engine.types.BatchState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 

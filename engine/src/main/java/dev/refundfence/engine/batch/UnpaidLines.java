@@ -1,25 +1,15 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
-import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
-
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
-import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jooq.Condition;
-import org.jooq.DSLContext;
-import org.jooq.Field;
-import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,10 +81,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                 RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
                 hasOpenRefund |= refund != null && refund.getClosedAt() == null;
                 boolean isWithdrawn = latest != null && latest.isWithdrawn();
-                if (!isWithdrawn
-                        && !isPaidBy(refund, line)
-                        && !newerFiles.list(line)
-                        && !isHandled(refund)) {
+                if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.list(line) && !isHandled(refund)) {
                     unpaid.add(new Unpaid(line.uploaded(), endedAt(refund)));
                 }
             }

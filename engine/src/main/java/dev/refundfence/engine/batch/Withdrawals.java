@@ -70,7 +70,8 @@ public final class Withdrawals {
                 .orElse(null);
         CheckedLine found = transactions.read(sql -> CheckedLine.readPage(sql, batchId, null, line - 1, 1)).stream()
                 .filter(next -> next.checked().getLine() == line)
-                .filter(next -> !LineResult.sharesKey(next.verdict(), next.checked().getCode()))
+                .filter(next ->
+                        !LineResult.sharesKey(next.verdict(), next.checked().getCode()))
                 .findAny()
                 .orElse(null);
         String refundKey = found == null ? null : found.refundKey();

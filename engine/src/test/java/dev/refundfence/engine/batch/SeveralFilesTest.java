@@ -82,12 +82,12 @@ class SeveralFilesTest {
     @Test
     void withdrawn_order_is_not_paid_under_the_keys_of_its_items() {
         var show = new OccasionKeys("show");
-        long first = shop.approved(
-                List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
+        long first =
+                shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
         withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
 
-        long second = shop.approved(
-                List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
+        long second =
+                shop.approved(List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
         shop.runAndSend();
 
         assertThat(shop.sends()).isZero();

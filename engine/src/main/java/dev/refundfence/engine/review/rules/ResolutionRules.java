@@ -411,7 +411,8 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         }
         return switch (facts.refund().state()) {
             case MANUAL_REVIEW -> true;
-            case FAILED, RETURNED -> !facts.refund().refused() && !facts.reviewed().isWaived();
+            case FAILED, RETURNED ->
+                !facts.refund().refused() && !facts.reviewed().isWaived();
             case PAID_ANOTHER_WAY -> closedRefundMismatch() == CaseReason.NOT_PAID_AFTER_ALL;
             case READY, RUNNING, SUCCEEDED, CANCELLED -> false;
         };
