@@ -12,6 +12,7 @@ import dev.refundfence.engine.batch.BatchProviders;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.EventOutbox;
@@ -90,6 +91,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
     Batches.class,
     BatchUploads.class,
     BatchReports.class,
+    LineSearch.class,
     BatchProviders.class,
     DisputeInbox.class,
     LowBalances.class,

@@ -4,6 +4,7 @@ import dev.refundfence.app.desk.page.CurrentUser;
 import dev.refundfence.app.desk.page.ProposalView;
 import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.report.RefundDetails;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.workflow.contract.WorkflowIds;
@@ -19,14 +20,17 @@ import org.springframework.web.servlet.ModelAndView;
 public final class RefundPage {
 
     private final RefundViewModels views;
+    private final LineSearch lines;
     private final RefundsProperties properties;
     private final String namespace;
 
     RefundPage(
             RefundViewModels views,
+            LineSearch lines,
             RefundsProperties properties,
             @Value("${spring.temporal.namespace}") String namespace) {
         this.views = views;
+        this.lines = lines;
         this.properties = properties;
         this.namespace = namespace;
     }
@@ -34,17 +38,20 @@ public final class RefundPage {
     /** {@code seen} is the time of the newest timeline event that the user saw before, or null. Later events are marked as new. */
     public ModelAndView of(RefundViewModel view, DecisionForm form, @Nullable Instant seen, CurrentUser user) {
         ResolutionRow proposal = view.proposal();
+        RefundKey key = view.refund().key();
         return new ModelAndView("refund")
                 .addObject("view", view)
                 .addObject("summary", RefundSummary.of(view, user))
+                .addObject("origin", lines.origins(List.of(key)).get(key))
+                .addObject(
+                        "waitingLines",
+                        lines.ofPayment(key.caller(), view.refund().paymentId()).waiting())
                 .addObject("choices", RefundChoices.of(view, user))
                 .addObject("form", form)
                 .addObject("proposed", proposal == null ? null : ProposalView.of(proposal, view.standing()))
                 .addObject("changes", seen == null ? List.of() : view.eventsAfter(seen))
                 .addObject("dashboard", views.dashboardUrl(view))
-                .addObject(
-                        "workflow",
-                        hasWorkflow(view.refund()) ? workflowUrl(view.refund().key()) : null)
+                .addObject("workflow", hasWorkflow(view.refund()) ? workflowUrl(key) : null)
                 .addObject("poll", "/desk/refund/news" + view.queryString() + "&seen=" + view.newestEventAt());
     }
 
