@@ -13,6 +13,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.BatchReports;
 import dev.refundfence.engine.batch.BatchUploads;
 import dev.refundfence.engine.batch.Batches;
+import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
@@ -154,6 +155,7 @@ public final class DeskFixture implements AutoCloseable {
                         Reviews.class,
                         WorkList.class,
                         BatchReports.class,
+                        LineSearch.class,
                         AuditLog.class,
                         PaymentQueries.class,
                         LowBalances.class,

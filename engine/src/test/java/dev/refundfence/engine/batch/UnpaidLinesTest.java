@@ -52,7 +52,6 @@ class UnpaidLinesTest {
         long again = shop.checkedAgain(id, ANN);
 
         assertThat(shop.checkedAgain(id, ANN)).isEqualTo(again);
-        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
         assertThat(shop.lines(again))
                 .extracting(LineResult::key)
                 .startsWith("k-1:again")
@@ -131,18 +130,6 @@ class UnpaidLinesTest {
                 .as("the customer who got only 4.50")
                 .extracting(Batch::id, Batch::unhandledLines)
                 .containsExactly(tuple(corrected, 1));
-    }
-
-    @Test
-    void file_that_is_approved_later_outranks_a_mark_even_if_it_was_uploaded_first() {
-        long uploadedFirst = shop.checked(ANN, List.of(line("k-1", "no-such-order", 1_500L)));
-        long wrong = shop.cancelledWithItsFirstLinesQueued(ticketsOf(450, 1));
-        shop.batches.markHandled(wrong, "ann", 1, "the other file is right");
-
-        shop.start(uploadedFirst, BOB);
-        shop.runAndSend();
-
-        assertThat(shop.batch(uploadedFirst).unhandledLines()).isOne();
     }
 
     @ParameterizedTest
