@@ -234,7 +234,6 @@ public record LineSearch(Transactions transactions) {
         List<FoundLine> found = new ArrayList<>();
         linesByCaller.forEach((caller, lines) -> {
             List<CheckedLine> rows = lines.stream().map(Line::row).toList();
-            // Listings first: a line that becomes a refund between the two reads must show as one or the other.
             Map<String, Listing> listings = readCurrentListings(sql, caller, rows);
             Map<String, SuccessorKeys.Latest> latest =
                     SuccessorKeys.findLatest(sql, caller, CheckedLine.refundKeys(rows));
