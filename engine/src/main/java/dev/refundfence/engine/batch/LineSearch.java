@@ -251,7 +251,7 @@ public record LineSearch(Transactions transactions) {
     /** A line of a started batch that has a certain key. */
     private record Listing(Position position, Instant startedAt, boolean isWaiting) {
 
-        /** The greatest answers for the key: the first line of the batch that was started last. */
+        /** The greatest answers for the key: the first line of the batch that was started last ({@link NewerFiles}). */
         static final Comparator<Listing> RANK = Comparator.comparing(Listing::startedAt)
                 .thenComparingInt(it -> -it.position().line());
     }
@@ -305,17 +305,16 @@ public record LineSearch(Transactions transactions) {
             } else {
                 status = statusWithoutRefund(isKeyTaken);
             }
+            LineResult result = BatchReports.toResult(batch, row, latest);
             return new FoundLine(
                     Batch.of(batch),
-                    BatchReports.toResult(batch, row, latest),
+                    result,
                     status,
                     own != null && status == Status.REQUESTED
                             ? new FoundLine.Refund(refundKey(own.getCaller(), own.getOperationKey()), own.getState())
                             : null,
                     status == Status.REPLACED ? replacement : null,
-                    latest != null
-                            && !isKeyTaken
-                            && !LineResult.KEY_REPEATED.equals(row.checked().getCode()));
+                    result.hasOwnKey() && !isKeyTaken);
         }
 
         /** A refund of 4.50 under the line's key is not the refund of a line of 45.00. */

@@ -9,6 +9,9 @@ import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.engine.MysqlLine;
+import dev.refundfence.engine.StoreFixture;
+import java.util.function.ToLongFunction;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.batch.FoundLine.Position;
@@ -119,6 +122,22 @@ class LineSearchTest {
     }
 
     @Test
+    void paused_file_does_not_wait_for_a_line_that_a_newer_file_lists() {
+        long paused = started(JANE);
+        fixture.batches.pause(paused, ANN);
+        long corrected = started(line(1, 150, "", ""));
+
+        assertThat(search.ofPayment(SHOP, "order-1").waiting())
+                .extracting(FoundLine::position)
+                .containsExactly(new Position(corrected, 1));
+
+        fixture.batches.resume(paused, ANN);
+        fixture.runAndSend();
+
+        assertThat(find(paused, 1).replacedBy()).isEqualTo(new Position(corrected, 1));
+    }
+
+    @Test
     void failed_line_waits_again_under_its_successor() {
         long first = started(JANE);
         fixture.runWithoutSends();
@@ -191,6 +210,31 @@ class LineSearchTest {
 
         assertThat(search.search("li", Set.of()).isComplete()).isFalse();
         assertThat(keysFoundBy("li")).hasSize(50).contains("k-60");
+    }
+
+    @Test
+    void large_batch_is_not_scanned() {
+        started(IntStream.rangeClosed(1, 5_000)
+                .mapToObj(n -> line(n, 1_500, "#" + (10_000 + n), "guest" + n + "@example.com"))
+                .toArray(BatchLine[]::new));
+        fixture.runWithoutSends();
+
+        try (var connection = new MysqlLine(fixture.store.server.hostAndPort());
+                StoreFixture counted = fixture.store.over(connection)) {
+            var lines = new LineSearch(counted.transactions);
+            ToLongFunction<Runnable> rowsRead = query -> {
+                long before = counted.rows.rowsRead();
+                query.run();
+                return counted.rows.rowsRead() - before;
+            };
+
+            for (String text : List.of("12500", "guest2500@", "k-2500", "order-2500", "debit-2500", "nobody")) {
+                assertThat(rowsRead.applyAsLong(() -> lines.search(text, Set.of()))).as(text).isBetween(1L, 200L);
+            }
+            assertThat(rowsRead.applyAsLong(() -> lines.search("guest", Set.of()))).isLessThan(2_000);
+            assertThat(rowsRead.applyAsLong(() -> lines.ofPayment(SHOP, "order-1"))).isLessThan(200);
+            assertThat(rowsRead.applyAsLong(() -> lines.origins(List.of(key("k-1"))))).isLessThan(200);
+        }
     }
 
     @Test
