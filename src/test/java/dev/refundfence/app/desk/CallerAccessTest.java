@@ -80,6 +80,8 @@ class CallerAccessTest {
             POST /desk/batch/line/withdraw id=$waiting&line=1&reason=r
             GET /desk/find?q=$customer
             GET /desk/batch/cancel?id=$batch
+            GET /desk/batch/pause?id=$running
+            GET /desk/batch/approve?id=$batch
             POST /desk/batch/approve id=$batch&digest=$digest
             POST /desk/batch/pause id=$running
             POST /desk/batch/resume id=$paused&seen=$pausedAt
