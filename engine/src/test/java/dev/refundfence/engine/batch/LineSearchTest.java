@@ -9,11 +9,10 @@ import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.refundfence.engine.MysqlLine;
-import dev.refundfence.engine.StoreFixture;
-import java.util.function.ToLongFunction;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
+import dev.refundfence.engine.MysqlLine;
+import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.batch.FoundLine.Position;
 import dev.refundfence.engine.batch.FoundLine.Status;
 import dev.refundfence.engine.books.Payment;
@@ -25,6 +24,7 @@ import dev.refundfence.refund.RefundState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -229,11 +229,16 @@ class LineSearchTest {
             };
 
             for (String text : List.of("12500", "guest2500@", "k-2500", "order-2500", "debit-2500", "nobody")) {
-                assertThat(rowsRead.applyAsLong(() -> lines.search(text, Set.of()))).as(text).isBetween(1L, 200L);
+                assertThat(rowsRead.applyAsLong(() -> lines.search(text, Set.of())))
+                        .as(text)
+                        .isBetween(1L, 200L);
             }
-            assertThat(rowsRead.applyAsLong(() -> lines.search("guest", Set.of()))).isLessThan(2_000);
-            assertThat(rowsRead.applyAsLong(() -> lines.ofPayment(SHOP, "order-1"))).isLessThan(200);
-            assertThat(rowsRead.applyAsLong(() -> lines.origins(List.of(key("k-1"))))).isLessThan(200);
+            assertThat(rowsRead.applyAsLong(() -> lines.search("guest", Set.of())))
+                    .isLessThan(2_000);
+            assertThat(rowsRead.applyAsLong(() -> lines.ofPayment(SHOP, "order-1")))
+                    .isLessThan(200);
+            assertThat(rowsRead.applyAsLong(() -> lines.origins(List.of(key("k-1")))))
+                    .isLessThan(200);
         }
     }
 

@@ -53,7 +53,9 @@ class BatchPagesTest {
 
     @AfterEach
     void leaveTheInbox() {
-        store.rows.execute("UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0, needs_count = FALSE WHERE id >= " + id);
+        store.rows.execute(
+                "UPDATE batches SET ended_at = UTC_TIMESTAMP(6), unhandled_lines = 0, needs_count = FALSE WHERE id >= "
+                        + id);
     }
 
     @Test
@@ -272,7 +274,8 @@ class BatchPagesTest {
                 .contains("without confirming this line’s warnings", "The file shows a refund or chargeback");
 
         DeskClient.Page filling = ann.open("/desk/batch?id=" + tickets).send("/desk/batch/check-again");
-        long again = Long.parseLong(filling.select("a[href*=still]").attr("href").replaceAll("\\D", ""));
+        long again =
+                Long.parseLong(filling.select("a[href*=still]").attr("href").replaceAll("\\D", ""));
         check(again);
 
         assertThat(orders(ann.open("/desk/batch/lines?id=" + again))).containsExactly("#1003", "#1004");
