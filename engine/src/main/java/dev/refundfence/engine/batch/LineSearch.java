@@ -147,7 +147,7 @@ public record LineSearch(Transactions transactions) {
                         .on(
                                 BATCH_VERDICTS.REFUND_KEY.eq(REFUND_JOBS.OPERATION_KEY),
                                 BATCH_VERDICTS.BATCH_ID.eq(REFUND_JOBS.BATCH_ID))
-                        .straightJoin(BATCH_LINES)
+                        .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                         .on(isSameLine())
                         .where(REFUND_JOBS.CALLER.in(callers), REFUND_JOBS.OPERATION_KEY.in(keys))
                         .and(BATCH_VERDICTS.VERDICT.ne(LineVerdict.DUPLICATE))
@@ -223,7 +223,7 @@ public record LineSearch(Transactions transactions) {
         Map<String, List<Line>> linesByCaller = sql
                 .select(BATCH_LINES, BATCH_VERDICTS)
                 .from(BATCH_VERDICTS.forceIndex("PRIMARY"))
-                .straightJoin(BATCH_LINES)
+                .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                 .on(isSameLine())
                 .where(isWanted)
                 .fetch(Records.mapping(CheckedLine::new))
@@ -271,7 +271,7 @@ public record LineSearch(Transactions transactions) {
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
-                .straightJoin(BATCH_VERDICTS)
+                .straightJoin(BATCH_VERDICTS.forceIndex("PRIMARY"))
                 .on(isSameLine())
                 .where(BATCH_LINES.OPERATION_KEY.in(keys), BATCHES.CALLER.eq(caller), BATCHES.STARTED_AT.isNotNull())
                 .limit(MAX_INDEX_ENTRIES)

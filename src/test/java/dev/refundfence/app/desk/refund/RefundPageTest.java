@@ -216,6 +216,8 @@ class RefundPageTest {
                 RefundChoices.of(refund.view(), SampleRefund.USER),
                 "form",
                 DecisionForm.prefilledFor(refund.view()),
+                "waitingLines",
+                List.of(),
                 "changes",
                 List.of(),
                 CurrentUser.ATTRIBUTE,
