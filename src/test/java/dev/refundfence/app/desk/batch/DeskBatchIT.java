@@ -166,7 +166,7 @@ class DeskBatchIT {
                     .filteredOn(line -> line.contains(",paid,succeeded,45.00,45.00,EUR,"))
                     .hasSize(12);
             assertThat(result).noneMatch(line -> line.contains("@example.com"));
-            assertThat(result.get(1)).contains(",skipped,").endsWith("Status: failed");
+            assertThat(result.get(1)).contains(",skipped,", ",Status: failed,");
 
             uploadExport(ann, rows.reversed()).assertAccessible().type("Occasion", "winter-gala");
             ann.select("Column with the status", "Captured").press("Check and show the preview");
