@@ -147,7 +147,7 @@ public record LineSearch(Transactions transactions) {
                         .on(
                                 BATCH_VERDICTS.REFUND_KEY.eq(REFUND_JOBS.OPERATION_KEY),
                                 BATCH_VERDICTS.BATCH_ID.eq(REFUND_JOBS.BATCH_ID))
-                        .straightJoin(BATCH_LINES)
+                        .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                         .on(isSameLine())
                         .where(REFUND_JOBS.CALLER.in(callers), REFUND_JOBS.OPERATION_KEY.in(keys))
                         .and(BATCH_VERDICTS.VERDICT.ne(LineVerdict.DUPLICATE))
@@ -223,7 +223,7 @@ public record LineSearch(Transactions transactions) {
         Map<String, List<Line>> linesByCaller = sql
                 .select(BATCH_LINES, BATCH_VERDICTS)
                 .from(BATCH_VERDICTS.forceIndex("PRIMARY"))
-                .straightJoin(BATCH_LINES)
+                .straightJoin(BATCH_LINES.forceIndex("PRIMARY"))
                 .on(isSameLine())
                 .where(isWanted)
                 .fetch(Records.mapping(CheckedLine::new))
@@ -234,7 +234,6 @@ public record LineSearch(Transactions transactions) {
         List<FoundLine> found = new ArrayList<>();
         linesByCaller.forEach((caller, lines) -> {
             List<CheckedLine> rows = lines.stream().map(Line::row).toList();
-            // Listings first: a line that becomes a refund between the two reads must show as one or the other.
             Map<String, Listing> listings = readCurrentListings(sql, caller, rows);
             Map<String, SuccessorKeys.Latest> latest =
                     SuccessorKeys.findLatest(sql, caller, CheckedLine.refundKeys(rows));
@@ -252,7 +251,7 @@ public record LineSearch(Transactions transactions) {
     /** A line of a started batch that has a certain key. */
     private record Listing(Position position, Instant startedAt, boolean isWaiting) {
 
-        /** The greatest answers for the key: the first line of the batch that was started last. */
+        /** The greatest answers for the key: the first line of the batch that was started last ({@link NewerFiles}). */
         static final Comparator<Listing> RANK = Comparator.comparing(Listing::startedAt)
                 .thenComparingInt(it -> -it.position().line());
     }
@@ -272,7 +271,7 @@ public record LineSearch(Transactions transactions) {
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
-                .straightJoin(BATCH_VERDICTS)
+                .straightJoin(BATCH_VERDICTS.forceIndex("PRIMARY"))
                 .on(isSameLine())
                 .where(BATCH_LINES.OPERATION_KEY.in(keys), BATCHES.CALLER.eq(caller), BATCHES.STARTED_AT.isNotNull())
                 .limit(MAX_INDEX_ENTRIES)
@@ -306,17 +305,16 @@ public record LineSearch(Transactions transactions) {
             } else {
                 status = statusWithoutRefund(isKeyTaken);
             }
+            LineResult result = BatchReports.toResult(batch, row, latest);
             return new FoundLine(
                     Batch.of(batch),
-                    BatchReports.toResult(batch, row, latest),
+                    result,
                     status,
                     own != null && status == Status.REQUESTED
                             ? new FoundLine.Refund(refundKey(own.getCaller(), own.getOperationKey()), own.getState())
                             : null,
                     status == Status.REPLACED ? replacement : null,
-                    latest != null
-                            && !isKeyTaken
-                            && !LineResult.KEY_REPEATED.equals(row.checked().getCode()));
+                    result.hasOwnKey() && !isKeyTaken);
         }
 
         /** A refund of 4.50 under the line's key is not the refund of a line of 45.00. */
