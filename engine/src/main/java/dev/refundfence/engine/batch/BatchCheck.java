@@ -468,7 +468,7 @@ final class BatchCheck {
             return;
         }
         // Example: of the lines 30.00 and "all", the first is withdrawn. "All" must not grow from 70.00 to 100.00.
-        if (payments.withdrawnKeys(request.paymentId()).stream()
+        if (payments.withdrawnKeys(payment).stream()
                 .anyMatch(withdrawn -> request.all()
                         || OccasionKeys.haveSameOccasionAndItem(line.key().value(), withdrawn))) {
             CheckedLine.markRefused(

@@ -150,8 +150,16 @@ final class CheckedPayments implements KnownPayments {
     }
 
     /** The keys of the payment's withdrawn lines, in any batch. */
-    Set<String> withdrawnKeys(String paymentId) {
-        return withdrawnKeysByPayment.getOrDefault(paymentId, Set.of());
+    List<String> withdrawnKeys(ProjectedPayment payment) {
+        return idsInLines(payment)
+                .flatMap(id -> withdrawnKeysByPayment.getOrDefault(id, Set.of()).stream())
+                .toList();
+    }
+
+    /** A line that was checked before its payment was registered may have any of the payment's ids. */
+    private static Stream<String> idsInLines(ProjectedPayment payment) {
+        return Stream.of(payment.row.getPaymentId(), payment.row.getSecondId(), payment.row.getProviderPaymentId())
+                .filter(Objects::nonNull);
     }
 
     void noteWithdrawn(String paymentId, String key) {
@@ -197,9 +205,13 @@ final class CheckedPayments implements KnownPayments {
             ids.removeAll(loadedPaymentIds);
 
             loadEarlierLines(sql, ids);
-            loadWithdrawnLines(sql, ids);
+            List<ProjectedPayment> found = readPaymentsAfterEarlierLines(sql, ids);
 
-            return readPaymentsAfterEarlierLines(sql, ids);
+            Set<String> allIds = new HashSet<>(ids);
+            found.stream().flatMap(CheckedPayments::idsInLines).forEach(allIds::add);
+            allIds.addAll(providerPaymentIds);
+            loadWithdrawnLines(sql, allIds);
+            return found;
         });
         entries.forEach(this::put);
         loadedPaymentIds.addAll(ids);

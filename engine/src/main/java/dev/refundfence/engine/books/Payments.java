@@ -90,11 +90,6 @@ public final class Payments implements KnownPayments {
         return Optional.ofNullable(row).map(StoredPayment::of);
     }
 
-    /** See {@link PaymentTables#storedId}. */
-    public String storedId(Caller caller, String paymentId) {
-        return transactions.read(sql -> PaymentTables.storedId(sql, caller.value(), paymentId));
-    }
-
     /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */
     public void addAlias(Payment.ProviderRef at, String alias) {
         transactions.write(sql -> sql.insertInto(PAYMENT_ALIASES)

@@ -35,6 +35,11 @@ public record PaymentQueries(Transactions transactions) {
     public record DisputeReport(
             String disputeId, String status, @Nullable Money amount, Instant receivedAt) {}
 
+    /** See {@link PaymentTables#storedId}. */
+    public String storedId(String caller, String paymentId) {
+        return transactions.read(sql -> PaymentTables.storedId(sql, caller, paymentId));
+    }
+
     /** Null if this caller has no such payment. */
     public @Nullable Details details(String caller, String paymentId) {
         return transactions.read(sql -> {

@@ -213,6 +213,19 @@ class PaymentIdsTest {
     }
 
     @Test
+    void line_stays_withdrawn_under_the_shops_id() {
+        var keys = new OccasionKeys("Late show");
+        String key = keys.keyOf(LEDGER, "debit-1", null).value();
+        shop.approved(List.of(carrying(key, "debit-1", "debit-1", 3_000L)));
+        store.cancels.cancel(BatchFixture.key(key));
+        register("order-1", "debit-1", 10_000);
+
+        long id = shop.checked(ANN, List.of(line(keys.keyOf("", "order-1", null).value(), "order-1", 3_000L)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly(LineResult.OTHER_LINE_WITHDRAWN);
+    }
+
+    @Test
     void lines_under_both_ids_share_one_balance() {
         payFromFile("debit-1", "debit-1");
         register("order-1", "debit-1", 10_000);
@@ -304,9 +317,10 @@ class PaymentIdsTest {
         register("1001", "debit-1", 10_000);
         var keys = new OccasionKeys("Late show");
         shop.approved(List.of(line(keys.keyOf("", "#1001", null).value(), "#1001", 1_000L)));
-        long second = shop.approved(List.of(line(keys.keyOf("", "1001", null).value(), "1001", 1_000L)));
-
         shop.runAndSend();
+
+        long second =
+                shop.checked(ANN, List.of(line(keys.keyOf("", "1001", null).value(), "1001", 1_000L)));
 
         assertThat(shop.sends()).isOne();
         assertThat(shop.lines(second)).extracting(LineResult::verdict).containsExactly(LineVerdict.KNOWN);

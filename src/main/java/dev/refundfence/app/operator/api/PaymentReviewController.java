@@ -9,7 +9,6 @@ import dev.refundfence.app.settings.RefundsProperties;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.engine.books.Payment;
-import dev.refundfence.engine.books.Payments;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.PaymentQueries;
 import dev.refundfence.engine.report.PersonalContent;
@@ -42,20 +41,17 @@ import org.springframework.web.bind.annotation.RestController;
 class PaymentReviewController {
 
     private final PaymentQueries payments;
-    private final Payments paymentIds;
     private final ReviewService service;
     private final PersonalContent personalContent;
     private final Set<String> callers;
 
     PaymentReviewController(
             PaymentQueries payments,
-            Payments paymentIds,
             ReviewService service,
             PersonalContent personalContent,
             RefundsProperties properties) {
         this.callers = properties.callers().keySet();
         this.payments = payments;
-        this.paymentIds = paymentIds;
         this.service = service;
         this.personalContent = personalContent;
     }
@@ -178,7 +174,6 @@ class PaymentReviewController {
         if (!Caller.isValid(caller) || !PaymentIds.isValid(paymentId)) {
             throw new ProblemException(RequestProblem.NOT_FOUND, "there is no payment of this name");
         }
-        var owner = new Caller(caller);
-        return new Subject.OfPayment(owner, paymentIds.storedId(owner, paymentId));
+        return new Subject.OfPayment(new Caller(caller), payments.storedId(caller, paymentId));
     }
 }
