@@ -299,7 +299,12 @@ class CallerAccessTest {
                 case "hex" -> "%016x".formatted(review);
                 case "digest" -> "d".repeat(64);
                 case "running" -> upload("state = 'running', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6)");
-                case "unhandled" -> upload("state = 'finished', ended_at = UTC_TIMESTAMP(6), unhandled_lines = 1");
+                case "unhandled" -> {
+                    String id = upload("state = 'finished', ended_at = UTC_TIMESTAMP(6), unhandled_lines = 1");
+                    store.rows.execute(
+                            "INSERT INTO batch_verdicts (batch_id, line, verdict) VALUES (" + id + ", 1, 'refused')");
+                    yield id;
+                }
                 case "paused" ->
                     upload(
                             "state = 'paused', pause = 'operator', needs_approval = FALSE, started_at = UTC_TIMESTAMP(6), changed_at = '2020-01-01'");

@@ -17,6 +17,7 @@ import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payments;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
+import java.util.Optional;
 import java.util.Set;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.stereotype.Controller;
@@ -55,11 +56,12 @@ class LinePageController {
         ModelAndView page = new ModelAndView("batch-line", "found", found);
         FoundLine.Refund refund = found.refund();
         if (refund == null) {
-            String paymentId = found.line().paymentId();
-            boolean isRegistered = paymentId != null
-                    && payments.find(found.batch().caller(), paymentId).isPresent();
+            String registeredAs = Optional.ofNullable(found.line().paymentId())
+                    .flatMap(paymentId -> payments.find(found.batch().caller(), paymentId))
+                    .map(stored -> stored.payment().paymentId())
+                    .orElse(null);
             return page.addObject("summary", LineSummary.of(found, user))
-                    .addObject("registeredAs", isRegistered ? paymentId : null)
+                    .addObject("registeredAs", registeredAs)
                     .addObject("canWithdraw", found.hasOwnKey() && mayStillBePaid(found.status()));
         }
         RefundViewModel view = refunds.read(
