@@ -15,9 +15,7 @@ public sealed interface Requester {
     String operatorName();
 
     /** Whether its requests come with an approver's approval. */
-    default boolean isApproved() {
-        return false;
-    }
+    boolean isApproved();
 
     /** The calling service. All of its single requests have this one requester. */
     record Shop() implements Requester {
@@ -30,6 +28,11 @@ public sealed interface Requester {
         @Override
         public @Nullable String operatorName() {
             return null;
+        }
+
+        @Override
+        public boolean isApproved() {
+            return false;
         }
     }
 
@@ -44,6 +47,11 @@ public sealed interface Requester {
         @Override
         public String operatorName() {
             return name;
+        }
+
+        @Override
+        public boolean isApproved() {
+            return false;
         }
     }
 
