@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** A file registers a payment of 100.00 at a provider that cannot be asked, and the shop registers the same payment later. */
 @Tag("service")
+@Tag("mariadb")
 class PaymentIdsTest {
     private static final String OK = "ok";
     private static final String CONFLICT = "payment_conflict";
