@@ -105,6 +105,7 @@ class BatchLinesIT {
         rest.awaitEnd();
 
         assertPaid(all, 4_500L);
+        awaitUnhandledLines(corrected, 0);
         assertThat(List.of(wrong, corrected, rest)).noneMatch(BatchLinesIT::isInInbox);
     }
 
@@ -136,10 +137,14 @@ class BatchLinesIT {
     }
 
     private static void awaitInInbox(ShopBatch batch, int lines) {
+        awaitUnhandledLines(batch, lines);
+        assertThat(isInInbox(batch)).isTrue();
+    }
+
+    private static void awaitUnhandledLines(ShopBatch batch, int lines) {
         PaymentRows.await(
                 () -> lines + " unpaid lines instead of " + countUnhandledLines(batch),
                 () -> countUnhandledLines(batch) == lines);
-        assertThat(isInInbox(batch)).isTrue();
     }
 
     private static int countUnhandledLines(ShopBatch batch) {
