@@ -505,7 +505,7 @@ CREATE TABLE batch_verdicts (
     -- The line's operation key, or its successor if that key was used up (SuccessorKeys). Null if the check did not get that far.
     refund_key          VARCHAR(128) NULL,
     -- The payment as it is registered, or will be; null if the check did not get that far.
-    -- captured_minor is null unless this line registers the payment, or raises its captured amount.
+    -- captured_minor is null if the payment was already registered at the check.
     payment_id          VARCHAR(128) NULL,
     provider            VARCHAR(32)  NULL,
     provider_account    VARCHAR(128) NULL,

@@ -8,6 +8,7 @@ import dev.refundfence.engine.batch.LineWarning;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -515,6 +516,9 @@ final class BatchFiles {
     private void refuse(File file, FileLine line, LineResult result) {
         truth.say("  %s is refused: %s.".formatted(result.key(), result.code()));
         line.isRefused = true;
+        if (RefusalCode.PAYMENT_UNKNOWN.word().equals(result.code())) {
+            violations.inAnyTier("a line that brings its payment is refused for an unknown payment", result.key());
+        }
         if (truth.requests(other -> other.key.equals(result.key()) && other.acceptedAt > 0)
                 .isEmpty()) {
             newRequest(file, line, result);

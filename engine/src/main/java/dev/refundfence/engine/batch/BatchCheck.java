@@ -331,8 +331,11 @@ final class BatchCheck {
                                 payments);
         ProjectedPayment payment = payments.findProjected(brought == null ? namedId : brought.paymentId());
         if (payment == null && brought != null) {
-            verdict.setCapturedMinor(brought.captured().minor());
             payment = new ProjectedPayment(PaymentTables.newRow(brought), null);
+        }
+        // Each line can register its payment, because the earlier ones may be withdrawn or left unconfirmed.
+        if (payment != null && payment.books == null) {
+            verdict.setCapturedMinor(payment.row.getCapturedMinor());
         }
         if (payment == null || latest(request).refund() != null) {
             return payment;
