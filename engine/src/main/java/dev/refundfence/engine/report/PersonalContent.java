@@ -164,6 +164,7 @@ public final class PersonalContent {
                                             JOIN_LINE_TO_BATCH,
                                             BATCH_VERDICTS.PROVIDER_PAYMENT_ID.isNull(),
                                             batchLineHasCell(PAYMENTS.PAYMENT_ID)
+                                                    .or(batchLineHasCell(PAYMENTS.NEWEST_ID))
                                                     .or(batchLineHasCell(PAYMENTS.PROVIDER_PAYMENT_ID))),
                                     false))),
             new ErasableTable(BATCHES, BATCHES.ENDED_AT.isNull(), List.of()),
