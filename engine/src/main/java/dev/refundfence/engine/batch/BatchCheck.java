@@ -331,8 +331,11 @@ final class BatchCheck {
                                 payments);
         ProjectedPayment payment = payments.findProjected(brought == null ? namedId : brought.paymentId());
         if (payment == null && brought != null) {
-            verdict.setCapturedMinor(brought.captured().minor());
             payment = new ProjectedPayment(PaymentTables.newRow(brought), null);
+        }
+        // Each line can register its payment, because the earlier ones may be withdrawn or left unconfirmed.
+        if (payment != null && payment.books == null) {
+            verdict.setCapturedMinor(payment.row.getCapturedMinor());
         }
         if (payment == null || latest(request).refund() != null) {
             return payment;
@@ -468,7 +471,7 @@ final class BatchCheck {
             return;
         }
         // Example: of the lines 30.00 and "all", the first is withdrawn. "All" must not grow from 70.00 to 100.00.
-        if (payments.withdrawnKeys(request.paymentId()).stream()
+        if (payments.withdrawnKeys(payment).stream()
                 .anyMatch(withdrawn -> request.all()
                         || OccasionKeys.haveSameOccasionAndItem(line.key().value(), withdrawn))) {
             CheckedLine.markRefused(
