@@ -218,6 +218,8 @@ class LineSearchTest {
                 .mapToObj(n -> line(n, 1_500, "#" + (10_000 + n), "guest" + n + "@example.com"))
                 .toArray(BatchLine[]::new));
         fixture.runWithoutSends();
+        // For some seconds the server's statistics still say that the tables are almost empty.
+        fixture.store.asOwner("ANALYZE TABLE batch_lines, batch_verdicts");
 
         try (var connection = new MysqlLine(fixture.store.server.hostAndPort());
                 StoreFixture counted = fixture.store.over(connection)) {
