@@ -105,7 +105,7 @@ CREATE TABLE refund_jobs (
     -- the rules read such refunds as one sum, and not row by row.
     summed             BOOLEAN /* [jooq ignore start] */ GENERATED ALWAYS AS (
         NOT refused AND NOT ended_unpaid AND (closed_at IS NOT NULL OR first_sent_at IS NULL)) STORED /* [jooq ignore stop] */,
-    -- Lets a batch count its refunds from an index alone (BatchRefunds). The core does not read it.
+    -- Lets a batch count its refunds from an index alone (BatchRefunds). No rule reads it.
     batch_status       VARCHAR(72) /* [jooq ignore start] */ GENERATED ALWAYS AS (CASE
         WHEN batch_id IS NULL THEN NULL
         WHEN state = 'cancelled' AND failure_code IS NULL THEN 'withdrawn'

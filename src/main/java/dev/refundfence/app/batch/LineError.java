@@ -18,6 +18,8 @@ public enum LineError implements LowerCaseEnum {
     STATUS_EMPTY,
     /** An export has several captures of the line's payment, so no row has the whole amount. */
     SEVERAL_CAPTURES,
+    /** The row shows the amount after the provider's fees, which is less than the customer paid. */
+    NET_AMOUNT,
     /** The reason has more than 500 characters. */
     REASON_TOO_LONG
 }

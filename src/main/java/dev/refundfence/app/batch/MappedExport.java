@@ -423,6 +423,11 @@ final class MappedExport {
                     "the file has several captures of this payment; keep one of their rows, put the whole amount in it,"
                             + " and upload the export again");
         }
+        if (takesAmountFromRow && recognized.showsNetAmount(row)) {
+            return new InvalidValueException(
+                    LineError.NET_AMOUNT,
+                    "the row shows the amount after fees; export a period that includes the capture, and refund that status too");
+        }
         return currency.isEmpty() || currency.equals(currencyOf(row))
                 ? null
                 : new InvalidValueException(

@@ -102,6 +102,10 @@ final class RecognizedExport {
         return isFromProvider() ? format.whyNotAPayment(row) : null;
     }
 
+    boolean showsNetAmount(CsvRow row) {
+        return isFromProvider() && format.showsNetAmount(row);
+    }
+
     /** Null unless the row lists a refund or a chargeback under an id of its own. */
     @Nullable
     String refundedPaymentId(CsvRow row) {

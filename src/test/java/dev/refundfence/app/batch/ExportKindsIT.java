@@ -53,7 +53,7 @@ class ExportKindsIT {
         assertThat(verdicts(batch))
                 .filteredOn(verdict -> !verdict.equals("ready"))
                 .containsExactly("may_be_paid");
-        batch.start("repeats_line");
+        batch.start();
         batch.awaitEnd();
 
         assertThat(orders)

@@ -58,6 +58,17 @@ class PaymentRowsTest {
     }
 
     @Test
+    void net_amount_is_not_refunded() throws IOException {
+        String header = ADYEN_HEADER.strip() + ",Captured (PC)\n";
+        String settled = "P1,Settled,EUR,44.10,-45.00\n";
+
+        assertThat(read(header, List.of(settled), ADYEN + "&amount=all")).containsExactly("net_amount");
+        assertThat(read(header, List.of(settled), ADYEN + "&amount=20")).containsExactly("P1 20.00 EUR");
+        assertThat(read(header, List.of(settled, "P1,SentForSettle,EUR,45.00,45.00\n"), ADYEN + "&amount_column=Main Amount"))
+                .containsExactly("P1 45.00 EUR");
+    }
+
+    @Test
     void several_captures_give_no_amount() throws IOException {
         List<String> rows = List.of("P1,Settled,EUR,30.00\n", "P1,Settled,EUR,15.00\n");
 

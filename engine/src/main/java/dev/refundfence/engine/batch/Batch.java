@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lines how many lines the file has, without its header
  * @param checkedLines how many lines have been checked
  * @param acceptedLines how many lines come before the first that has yet to become a refund
- * @param unhandledLines how many lines the batch has left unpaid, until somebody checks them again or marks them as handled. They are
+ * @param unhandledLines how many lines the batch has left unpaid and in the inbox. They are
  *     counted in the background, once no line waits for its turn
  * @param mayBeCheckedAgain whether the batch's state allows {@link Batches#checkAgain}
  * @param sourceId the batch whose unpaid lines this one has; null for an uploaded file

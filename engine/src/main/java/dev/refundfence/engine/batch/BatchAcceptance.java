@@ -1,5 +1,7 @@
 package dev.refundfence.engine.batch;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -57,6 +59,9 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     private static final String PAYMENT_CORRECTED_MESSAGE =
             "payment_id: its registration was corrected after the batch's check; upload the line again";
 
+    private static final String IN_NEWER_FILE_MESSAGE =
+            "operation_key: a batch that was started later lists this key; see that batch for the result";
+
     private enum LineStep {
         DONE,
         OVER_DAILY_LIMIT,
@@ -68,10 +73,20 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     boolean step() {
         boolean hasMoved = false;
         List<CheckedLine> lines = readNextLines();
-        NewerFiles newerFiles =
-                lines.isEmpty() ? NewerFiles.NONE : transactions.read(sql -> NewerFiles.read(sql, batch, lines));
+        if (lines.isEmpty()) {
+            return advanceCursor();
+        }
+        NewerFiles newerFiles = transactions.read(sql -> NewerFiles.read(sql, batch, lines));
+        List<WithdrawnLines.Line> withdrawn = readWithdrawnFromOtherFiles(lines);
         for (CheckedLine line : lines) {
-            LineStep step = newerFiles.list(line) ? leaveToNewerFile(line) : accept(line);
+            LineStep step;
+            if (newerFiles.listKeyOf(line)) {
+                step = refuse(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
+            } else if (withdrawn.stream().anyMatch(other -> isSamePayment(other, line) && other.mayBeIncludedIn(line.request()))) {
+                step = refuse(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
+            } else {
+                step = accept(line);
+            }
             if (step == LineStep.OVER_DAILY_LIMIT) {
                 pauseForDailyLimit();
             }
@@ -81,6 +96,25 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             hasMoved = true;
         }
         return advanceCursor() || hasMoved;
+    }
+
+    /** Leaves out the keys that this batch lists too, because the amounts of its other lines already allow for those. */
+    private List<WithdrawnLines.Line> readWithdrawnFromOtherFiles(List<CheckedLine> lines) {
+        List<String> paymentIds = lines.stream()
+                .flatMap(line -> Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
+                .toList();
+        List<WithdrawnLines.Line> withdrawn =
+                transactions.read(sql -> WithdrawnLines.read(sql, batch.getCaller(), paymentIds));
+        Set<String> ownKeys = withdrawn.stream()
+                .filter(line -> line.batchId() == batch.getId())
+                .map(WithdrawnLines.Line::key)
+                .collect(Collectors.toSet());
+        return withdrawn.stream().filter(line -> !ownKeys.contains(line.key())).toList();
+    }
+
+    private static boolean isSamePayment(WithdrawnLines.Line withdrawn, CheckedLine line) {
+        return withdrawn.paymentId().equals(line.checked().getPaymentId())
+                || withdrawn.paymentId().equals(line.checked().getProviderPaymentId());
     }
 
     private List<String> providerNames() {
@@ -129,15 +163,12 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
                 : Math.clamp(Math.round(SECONDS_IN_FLIGHT / secondsPerRefund), MIN_IN_FLIGHT, MAX_IN_FLIGHT);
     }
 
-    private LineStep leaveToNewerFile(CheckedLine line) {
+    private LineStep refuse(CheckedLine line, String code, String message) {
         return transactions.write(sql -> {
             if (lockIfUnchanged(sql) == null || !line.stopWaiting(sql)) {
                 return LineStep.OVERTAKEN;
             }
-            line.storeRefused(
-                    sql,
-                    LineResult.IN_NEWER_FILE,
-                    "operation_key: a batch that was started later lists this key; see that batch for the result");
+            line.storeRefused(sql, code, message);
             return LineStep.DONE;
         });
     }
@@ -280,7 +311,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     }
 
     private ValidRefundRequest toRefundRequest(CheckedLine line) {
-        BatchLine.Request asked = BatchRows.parseJson(line.uploaded().getRequest(), BatchLine.Request.class);
+        BatchLine.Request asked = line.request();
         BatchVerdictsRecord checked = line.checked();
         return new ValidRefundRequest(
                 new RefundKey(new Caller(batch.getCaller()), new OperationKey(checked.getRefundKey())),

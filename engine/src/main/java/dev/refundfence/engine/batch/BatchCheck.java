@@ -296,7 +296,7 @@ final class BatchCheck {
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             verdict.setPaymentId(storedIdOf(request));
-            payments.noteWithdrawn(verdict.getPaymentId(), latest(request).key());
+            payments.noteWithdrawn(new WithdrawnLines.Line(batch.getId(), verdict.getPaymentId(), latest(request).key()));
         } else if (firstLineOfEachVariant.size() > 1) {
             verdict.setPaymentId(storedIdOf(request));
             CheckedLine.markRefused(
@@ -417,6 +417,17 @@ final class BatchCheck {
                             + " check this batch again when that refund has ended");
             return;
         }
+        // Example: a file understated the payment as 20.00, and "all" paid that. The shop has since registered 45.00.
+        if (amountMinor == null
+                && stored != null
+                && stored.getState() == RefundState.SUCCEEDED
+                && intake.mostThatIsAccepted(row) > payment.earlierLinesMinor) {
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.KEY_CONFLICT,
+                    "amount: this key has already paid \"all\", but money is left; if it is owed, refund it on its own");
+            return;
+        }
         if (amountMinor == null) {
             amountMinor = stored == null ? resolveAmountAll(payment, verdict) : stored.getAmountMinor();
         }
@@ -470,15 +481,8 @@ final class BatchCheck {
                             + " if more is owed, name another occasion");
             return;
         }
-        // Example: of the lines 30.00 and "all", the first is withdrawn. "All" must not grow from 70.00 to 100.00.
-        if (payments.withdrawnKeys(payment).stream()
-                .anyMatch(withdrawn -> request.all()
-                        || OccasionKeys.haveSameOccasionAndItem(line.key().value(), withdrawn))) {
-            CheckedLine.markRefused(
-                    verdict,
-                    LineResult.OTHER_LINE_WITHDRAWN,
-                    "payment_id: another line for this payment was withdrawn, and this line may include its money;"
-                            + " if something is still owed, refund that amount on its own");
+        if (payments.withdrawnLines(payment).stream().anyMatch(withdrawn -> withdrawn.mayBeIncludedIn(line))) {
+            CheckedLine.markRefused(verdict, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
             return;
         }
         AcceptAnswer.Refused refused = intake.previewRefusal(request, payment.row, payment.earlierLinesMinor);

@@ -104,6 +104,11 @@ record CheckedLine(BatchLinesRecord uploaded, BatchVerdictsRecord checked) {
         return BATCH_VERDICTS.BATCH_ID.eq(checked.getBatchId()).and(BATCH_VERDICTS.LINE.eq(checked.getLine()));
     }
 
+    /** What the file asks for. Only for a line that is valid and not erased. */
+    BatchLine.Request request() {
+        return BatchRows.parseJson(uploaded.getRequest(), BatchLine.Request.class);
+    }
+
     LineVerdict verdict() {
         return checked.getVerdict();
     }

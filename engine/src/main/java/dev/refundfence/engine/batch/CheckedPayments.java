@@ -55,7 +55,7 @@ final class CheckedPayments implements KnownPayments {
     private final Set<UnacceptedLine> earlierLines = new HashSet<>();
     private final Map<String, Set<LineWarning>> warningsByPayment = new HashMap<>();
 
-    private final Map<String, Set<String>> withdrawnKeysByPayment = new HashMap<>();
+    private final Map<String, Set<WithdrawnLines.Line>> withdrawnLinesByPayment = new HashMap<>();
 
     private record UnacceptedLine(String paymentId, long amountMinor) {}
 
@@ -82,7 +82,8 @@ final class CheckedPayments implements KnownPayments {
         boolean isWhollyRefunded() {
             boolean isUndecided = showsRefundThatMayFail
                     || (books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row)));
-            return !isUndecided && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
+            // A file may have understated the captured amount.
+            return !isUndecided && !row.getAmountFromFile() && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
         }
     }
 
@@ -149,10 +150,10 @@ final class CheckedPayments implements KnownPayments {
                 .addAll(warnings);
     }
 
-    /** The keys of the payment's withdrawn lines, in any batch. */
-    List<String> withdrawnKeys(ProjectedPayment payment) {
+    /** The payment's withdrawn lines, in any batch. */
+    List<WithdrawnLines.Line> withdrawnLines(ProjectedPayment payment) {
         return idsInLines(payment)
-                .flatMap(id -> withdrawnKeysByPayment.getOrDefault(id, Set.of()).stream())
+                .flatMap(id -> withdrawnLinesByPayment.getOrDefault(id, Set.of()).stream())
                 .toList();
     }
 
@@ -162,10 +163,10 @@ final class CheckedPayments implements KnownPayments {
                 .filter(Objects::nonNull);
     }
 
-    void noteWithdrawn(String paymentId, String key) {
-        withdrawnKeysByPayment
-                .computeIfAbsent(paymentId, first -> new HashSet<>())
-                .add(key);
+    void noteWithdrawn(WithdrawnLines.Line line) {
+        withdrawnLinesByPayment
+                .computeIfAbsent(line.paymentId(), first -> new HashSet<>())
+                .add(line);
     }
 
     /** Reads a registered payment again, after its records have changed. */
@@ -210,7 +211,7 @@ final class CheckedPayments implements KnownPayments {
             Set<String> allIds = new HashSet<>(ids);
             found.stream().flatMap(CheckedPayments::idsInLines).forEach(allIds::add);
             allIds.addAll(providerPaymentIds);
-            loadWithdrawnLines(sql, allIds);
+            WithdrawnLines.read(sql, caller, allIds).forEach(this::noteWithdrawn);
             return found;
         });
         entries.forEach(this::put);
@@ -223,21 +224,6 @@ final class CheckedPayments implements KnownPayments {
                 .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
                 .where(isPayableLineOfThisBatch(), BATCH_VERDICTS.PAYMENT_ID.in(ids))
                 .forEach(line -> noteLine(line.value1(), line.value2(), LineWarning.split(line.value3())));
-    }
-
-    private void loadWithdrawnLines(DSLContext sql, Set<String> ids) {
-        Result<Record2<String, String>> lines = sql.selectDistinct(BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.REFUND_KEY)
-                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
-                .straightJoin(BATCHES)
-                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
-                .where(BATCH_VERDICTS.PAYMENT_ID.in(ids), BATCHES.CALLER.eq(caller))
-                .and(BATCHES.ID.ne(batchId).or(BATCH_VERDICTS.VERDICT.eq(LineVerdict.WITHDRAWN)))
-                .fetch();
-        Map<String, SuccessorKeys.Latest> byKey =
-                SuccessorKeys.findLatest(sql, caller, lines.intoSet(BATCH_VERDICTS.REFUND_KEY));
-        lines.stream()
-                .filter(line -> Objects.requireNonNull(byKey.get(line.value2())).isWithdrawn())
-                .forEach(line -> noteWithdrawn(line.value1(), line.value2()));
     }
 
     private List<ProjectedPayment> readPaymentsAfterEarlierLines(DSLContext sql, Set<String> ids) {

@@ -1,5 +1,9 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+import org.jooq.impl.DSL;
+import org.jooq.Field;
+import java.util.Map;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 
@@ -13,34 +17,51 @@ import org.jooq.DSLContext;
 
 /**
  * Of all files that list a key, the one that was started last is responsible for it. For example, a wrong file says 45.00 and is paused, and
- * the corrected file says 4.50 and is started. The wrong file then neither pays that line nor shows it in the inbox.
+ * the corrected file says 4.50 and is started. The wrong file then no longer pays that line.
  *
- * @param keys those of some lines of a batch that a newer file lists
+ * @param paymentsByKey for each key of some lines that a newer file lists, the provider's ids of its payments there; "" for an unknown one
  * @param isCheckedAgain whether a newer file was made by checking the batch again, and so has its lines without a valid key
  */
-record NewerFiles(Set<String> keys, boolean isCheckedAgain) {
+record NewerFiles(Map<String, List<String>> paymentsByKey, boolean isCheckedAgain) {
 
-    static final NewerFiles NONE = new NewerFiles(Set.of(), false);
+    static final NewerFiles NONE = new NewerFiles(Map.of(), false);
 
     static NewerFiles read(DSLContext sql, BatchesRecord batch, List<CheckedLine> lines) {
         Condition isNewer = BATCHES.CALLER
                 .eq(batch.getCaller())
                 .and(BATCHES.STARTED_AT.gt(Objects.requireNonNullElse(batch.getStartedAt(), batch.getCreatedAt())));
-        Set<String> keys = sql.selectDistinct(BATCH_LINES.OPERATION_KEY)
+        Field<String> payment = DSL.coalesce(BATCH_VERDICTS.PROVIDER_PAYMENT_ID, DSL.inline(""));
+        Map<String, List<String>> paymentsByKey = sql.selectDistinct(BATCH_LINES.OPERATION_KEY, payment)
                 .from(BATCH_LINES.forceIndex("ix_batch_lines_key"))
                 .straightJoin(BATCHES)
                 .on(BATCHES.ID.eq(BATCH_LINES.BATCH_ID))
+                .straightJoin(BATCH_VERDICTS.forceIndex("PRIMARY"))
+                .on(BATCH_VERDICTS.BATCH_ID.eq(BATCH_LINES.BATCH_ID), BATCH_VERDICTS.LINE.eq(BATCH_LINES.LINE))
                 .where(isNewer)
                 .and(BATCH_LINES.OPERATION_KEY.in(lines.stream()
                         .flatMap(line -> Stream.ofNullable(line.key()))
                         .toList()))
-                .fetchSet(BATCH_LINES.OPERATION_KEY);
+                .fetchGroups(BATCH_LINES.OPERATION_KEY, payment);
         boolean isCheckedAgain = lines.stream().anyMatch(line -> line.key() == null)
                 && sql.fetchExists(BATCHES, isNewer, Rechecks.isRecheckOf(batch));
-        return new NewerFiles(keys, isCheckedAgain);
+        return new NewerFiles(paymentsByKey, isCheckedAgain);
     }
 
-    boolean list(CheckedLine line) {
-        return line.key() == null ? isCheckedAgain : keys.contains(line.key());
+    boolean listKeyOf(CheckedLine line) {
+        return paymentsByKey.containsKey(line.key());
+    }
+
+    /**
+     * Whether the line can leave the inbox. It stays if the newer file uses its key for another payment. It also stays if its batch was about
+     * to pay it, because whoever cancels the newer file may still expect that.
+     */
+    boolean replace(CheckedLine line) {
+        if (line.key() == null) {
+            return isCheckedAgain;
+        }
+        String own = line.checked().getProviderPaymentId();
+        return !LineResult.IN_NEWER_FILE.equals(line.checked().getCode())
+                && paymentsByKey.getOrDefault(line.key(), List.of()).stream()
+                        .anyMatch(payment -> own == null || payment.isEmpty() || payment.equals(own));
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>a refund under its key pays it, or is still open;
  *   <li>it is withdrawn;
- *   <li>a {@linkplain NewerFiles newer file} lists its key; or
+ *   <li>a newer file {@linkplain NewerFiles#replace replaces} it; or
  *   <li>an operator has marked this batch's lines as handled since. A mark on another batch does not count.
  * </ul>
  *
@@ -81,7 +81,7 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                 RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
                 hasOpenRefund |= refund != null && refund.getClosedAt() == null;
                 boolean isWithdrawn = latest != null && latest.isWithdrawn();
-                if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.list(line) && !isHandled(refund)) {
+                if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.replace(line) && !isHandled(refund)) {
                     unpaid.add(new Unpaid(line.uploaded(), endedAt(refund)));
                 }
             }

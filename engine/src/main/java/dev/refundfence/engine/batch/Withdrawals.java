@@ -1,5 +1,7 @@
 package dev.refundfence.engine.batch;
 
+import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
+import java.util.stream.Stream;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -92,7 +94,12 @@ public final class Withdrawals {
                 key, new OperatorActions.Action(operator, OperatorActions.Kind.WITHDRAW_LINE, target, null, reason));
     }
 
-    /** {@code first} is the result of cancelling {@code key} itself. */
+    /**
+     * Follows the key to the one that a file would pay next, and cancels that. For example, ticket-7 has failed, so cancelling it changes
+     * nothing, and ticket-7:again gets a tombstone.
+     *
+     * @param first the result of cancelling {@code key} itself
+     */
     private CancelAnswer withdrawLines(RefundKey key, CancelAnswer first, Function<RefundKey, CancelAnswer> cancel) {
         if (!transactions.read(sql -> isKeyOfLine(sql, key))) {
             return first;
@@ -105,10 +112,31 @@ public final class Withdrawals {
         }
         if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
             markWaitingLines(current);
+            for (RefundKey earlier : findPredecessors(key)) {
+                if (!cancellations.waiveIfUnpaid(earlier)) {
+                    return cancel.apply(earlier);
+                }
+            }
         }
+        // A cancelled refund tells the caller more than its successor's tombstone.
         return first instanceof CancelAnswer.Cancelled && answer instanceof CancelAnswer.CancelledBeforeRequest
                 ? first
                 : answer;
+    }
+
+    /** If the key is a line's successor key, the keys that the line has used up before it. */
+    private List<RefundKey> findPredecessors(RefundKey key) {
+        String keyInFile = transactions.read(sql -> findLinesPaidUnder(sql, key).stream()
+                .limit(1)
+                .map(line -> sql.fetchSingle(BATCH_LINES, BATCH_LINES.BATCH_ID.eq(line.getBatchId()), BATCH_LINES.LINE.eq(line.getLine())))
+                .map(BatchLinesRecord::getOperationKey)
+                .findAny()
+                .orElse(key.operationKey().value()));
+        return Stream.iterate(
+                        new RefundKey(key.caller(), new OperationKey(keyInFile)),
+                        next -> !next.equals(key),
+                        Withdrawals::successorOf)
+                .toList();
     }
 
     private boolean hasSuccessor(RefundKey key, CancelAnswer answer) {

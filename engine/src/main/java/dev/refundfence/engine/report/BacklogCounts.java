@@ -106,7 +106,7 @@ public record BacklogCounts(Transactions transactions) {
      * @param orphans how many provider reports match nothing of ours and are not dismissed, among the newest
      *     {@link Orphans#SCAN_LIMIT}
      * @param deadEvents how many outgoing events were given up
-     * @param unpaidBatchLines how many lines batches have left unpaid, and nobody has checked again or marked as handled
+     * @param unpaidBatchLines how many lines batches have left unpaid, and that are still in the inbox
      * @param lowBalances a lower bound of the refunds that wait for a top-up of the merchant's balance
      */
     public record Alerts(

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static dev.refundfence.engine.batch.BatchFixture.ANN;
 import static dev.refundfence.engine.batch.BatchFixture.BOB;
 import static dev.refundfence.engine.batch.BatchFixture.carrying;
@@ -48,10 +49,67 @@ class SeveralFilesTest {
 
         assertThat(shop.sends()).isZero();
         assertThat(shop.lines(wrong)).extracting(LineResult::code).containsExactly(LineResult.IN_NEWER_FILE);
-        assertThat(shop.batch(wrong).unhandledLines()).isZero();
         shop.batches.resume(right, ANN);
         shop.runAndSend();
         assertThat(shop.outcomes(right)).containsEntry(LineResult.Outcome.PAID, 1);
+    }
+
+    @Test
+    void line_that_was_left_to_a_cancelled_file_is_in_the_inbox() {
+        long right = shop.approved(tickets(1));
+        long second = shop.approved(tickets(2));
+        shop.batches.cancel(second, ANN, "the first batch pays them");
+        shop.countUnpaidLines();
+        shop.batches.markHandled(second, "ann", 2, "the first batch pays them");
+
+        shop.runAndSend();
+        assertThat(shop.batch(right).unhandledLines()).isOne();
+
+        shop.start(shop.checkedAgain(right, ANN), BOB);
+        shop.runAndSend();
+        assertThat(shop.sends()).isOne();
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+    }
+
+    @Test
+    void line_stays_in_the_inbox_if_its_key_is_reused_for_another_payment() {
+        long first = shop.approved(List.of(ticket("k-1", 4_500L)));
+        shop.batches.cancel(first, ANN, "too early");
+
+        shop.approved(List.of(carrying("k-1", "order-900", "debit-900", 2_000L)));
+        shop.runAndSend();
+
+        assertThat(shop.batch(first).unhandledLines()).isOne();
+    }
+
+    @Test
+    void withdrawal_reaches_a_file_that_is_already_checked() {
+        var show = new OccasionKeys("show");
+        long first = shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
+        shop.batches.cancel(first, ANN, "the tickets are missing");
+        long second = shop.checked(ANN, List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
+
+        withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
+        shop.start(second, BOB);
+        shop.runAndSend();
+
+        assertThat(shop.sends()).isZero();
+        assertThat(shop.lines(second)).extracting(LineResult::code).containsExactly(LineResult.OTHER_LINE_WITHDRAWN);
+    }
+
+    @Test
+    void withdrawing_a_successor_waives_the_failed_refund() {
+        shop.approved(tickets(1));
+        shop.runWithoutSends();
+        shop.decline("k-1");
+        shop.runWithoutSends();
+        long second = shop.checked(ANN, tickets(1));
+        shop.confirm(second, BOB);
+
+        withdrawals.withdrawLine(second, 1, "ann", "took a voucher");
+
+        List<String> waived = shop.store.transactions.read(sql -> sql.fetchValues(OPERATION_KEYS.OPERATION_KEY, OPERATION_KEYS.WAIVED.isTrue()));
+        assertThat(waived).containsExactly("k-1");
     }
 
     @Test

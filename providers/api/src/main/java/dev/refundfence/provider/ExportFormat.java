@@ -45,6 +45,11 @@ public interface ExportFormat {
         return null;
     }
 
+    /** Whether a row of a recognized file shows its amount after fees or conversion. That amount is then never refunded. */
+    default boolean showsNetAmount(CsvRow row) {
+        return false;
+    }
+
     /** For a row of a recognized file that lists a refund or a chargeback under an id of its own: the payment's id. Otherwise null. */
     default @Nullable String refundedPaymentId(CsvRow row) {
         return null;

@@ -1,5 +1,6 @@
 package dev.refundfence.provider.adyen;
 
+import dev.refundfence.csv.CsvRow;
 import dev.refundfence.provider.ExportFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,13 @@ final class AdyenExports implements ExportFormat {
         }
         String amount = header.contains("main amount") ? "main amount" : "value";
         return new Layout(id, amount, "main currency", "record type", ORDER_NUMBER, header.contains("record type"));
+    }
+
+    // In the accounting report, the row Settled moves the amount out of Captured, and what is left after fees into Payable.
+    @Override
+    public boolean showsNetAmount(CsvRow row) {
+        String captured = row.text("captured (pc)");
+        return captured.startsWith("-") && !captured.equals("-" + row.text("main amount"));
     }
 
     // CaptureFailed is left unknown, because Adyen tries the capture again.

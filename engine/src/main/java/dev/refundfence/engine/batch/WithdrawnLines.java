@@ -1,0 +1,55 @@
+package dev.refundfence.engine.batch;
+
+import static dev.refundfence.engine.schema.Tables.BATCHES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jooq.DSLContext;
+import org.jooq.Records;
+
+/**
+ * Keeps a withdrawn line's money from being paid under another key. For example, an order is withdrawn, and the corrected export lists each of
+ * its tickets. Or, of the lines 30.00 and "all", the first is withdrawn, and "all" would grow from 70.00 to 100.00.
+ */
+final class WithdrawnLines {
+
+    static final String MESSAGE =
+            "payment_id: another line for this payment was withdrawn, and this line may include its money;"
+                    + " if something is still owed, refund that amount on its own";
+
+    /** {@code key}: the line's key or a successor of it. */
+    record Line(long batchId, String paymentId, String key) {
+
+        boolean mayBeIncludedIn(BatchLine.Request other) {
+            return other.amountMinor() == null
+                    || OccasionKeys.haveSameOccasionAndItem(other.key().value(), key);
+        }
+    }
+
+    private WithdrawnLines() {}
+
+    /** The withdrawn lines of these payments, in all of the caller's batches. */
+    static List<Line> read(DSLContext sql, String caller, Collection<String> paymentIds) {
+        List<Line> lines = sql.selectDistinct(
+                        BATCH_VERDICTS.BATCH_ID, BATCH_VERDICTS.PAYMENT_ID, BATCH_VERDICTS.REFUND_KEY)
+                .from(BATCH_VERDICTS.forceIndex("ix_batch_verdicts_payment"))
+                .straightJoin(BATCHES)
+                .on(BATCHES.ID.eq(BATCH_VERDICTS.BATCH_ID))
+                .where(BATCH_VERDICTS.PAYMENT_ID.in(paymentIds), BATCHES.CALLER.eq(caller))
+                .fetch(Records.mapping(Line::new));
+        Map<String, SuccessorKeys.Latest> byKey = SuccessorKeys.findLatest(
+                sql, caller, lines.stream().map(Line::key).collect(Collectors.toSet()));
+        return lines.stream()
+                .<Line>mapMulti((line, withdrawn) -> {
+                    SuccessorKeys.Latest latest = Objects.requireNonNull(byKey.get(line.key()));
+                    if (latest.isWithdrawn()) {
+                        withdrawn.accept(new Line(line.batchId(), line.paymentId(), latest.key()));
+                    }
+                })
+                .toList();
+    }
+}
