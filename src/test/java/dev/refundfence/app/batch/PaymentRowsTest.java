@@ -64,7 +64,10 @@ class PaymentRowsTest {
 
         assertThat(read(header, List.of(settled), ADYEN + "&amount=all")).containsExactly("net_amount");
         assertThat(read(header, List.of(settled), ADYEN + "&amount=20")).containsExactly("P1 20.00 EUR");
-        assertThat(read(header, List.of(settled, "P1,SentForSettle,EUR,45.00,45.00\n"), ADYEN + "&amount_column=Main Amount"))
+        assertThat(read(
+                        header,
+                        List.of(settled, "P1,SentForSettle,EUR,45.00,45.00\n"),
+                        ADYEN + "&amount_column=Main Amount"))
                 .containsExactly("P1 45.00 EUR");
     }
 

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
@@ -33,6 +31,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jooq.impl.DSL;
@@ -82,7 +82,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             LineStep step;
             if (newerFiles.listKeyOf(line)) {
                 step = refuse(line, LineResult.IN_NEWER_FILE, IN_NEWER_FILE_MESSAGE);
-            } else if (withdrawn.stream().anyMatch(other -> isSamePayment(other, line) && other.mayBeIncludedIn(line.request()))) {
+            } else if (withdrawn.stream()
+                    .anyMatch(other -> isSamePayment(other, line) && other.mayBeIncludedIn(line.request()))) {
                 step = refuse(line, LineResult.OTHER_LINE_WITHDRAWN, WithdrawnLines.MESSAGE);
             } else {
                 step = accept(line);
@@ -101,7 +102,8 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
     /** Leaves out the keys that this batch lists too, because the amounts of its other lines already allow for those. */
     private List<WithdrawnLines.Line> readWithdrawnFromOtherFiles(List<CheckedLine> lines) {
         List<String> paymentIds = lines.stream()
-                .flatMap(line -> Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
+                .flatMap(line ->
+                        Stream.of(line.checked().getPaymentId(), line.checked().getProviderPaymentId()))
                 .toList();
         List<WithdrawnLines.Line> withdrawn =
                 transactions.read(sql -> WithdrawnLines.read(sql, batch.getCaller(), paymentIds));

@@ -296,7 +296,8 @@ final class BatchCheck {
         } else if (latest(request).isWithdrawn()) {
             verdict.setVerdict(LineVerdict.WITHDRAWN);
             verdict.setPaymentId(storedIdOf(request));
-            payments.noteWithdrawn(new WithdrawnLines.Line(batch.getId(), verdict.getPaymentId(), latest(request).key()));
+            payments.noteWithdrawn(new WithdrawnLines.Line(
+                    batch.getId(), verdict.getPaymentId(), latest(request).key()));
         } else if (firstLineOfEachVariant.size() > 1) {
             verdict.setPaymentId(storedIdOf(request));
             CheckedLine.markRefused(

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 
@@ -30,8 +29,6 @@ import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
-import org.jooq.Record2;
-import org.jooq.Result;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +80,9 @@ final class CheckedPayments implements KnownPayments {
             boolean isUndecided = showsRefundThatMayFail
                     || (books != null && (AllThatIsLeft.isUndecided(books, false) || Disputes.isDisputed(row)));
             // A file may have understated the captured amount.
-            return !isUndecided && !row.getAmountFromFile() && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
+            return !isUndecided
+                    && !row.getAmountFromFile()
+                    && row.getRefundedMinor() + row.getOutsideMinor() >= row.getCapturedMinor();
         }
     }
 

@@ -1,19 +1,18 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
-import org.jooq.impl.DSL;
-import org.jooq.Field;
-import java.util.Map;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
+import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
 
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 
 /**
  * Of all files that list a key, the one that was started last is responsible for it. For example, a wrong file says 45.00 and is paused, and

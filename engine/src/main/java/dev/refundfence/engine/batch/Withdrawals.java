@@ -1,7 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
-import java.util.stream.Stream;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -15,6 +13,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.intake.Cancellations;
+import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
@@ -24,6 +23,7 @@ import dev.refundfence.refund.CancelAnswer;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jooq.DSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +128,8 @@ public final class Withdrawals {
     private List<RefundKey> findPredecessors(RefundKey key) {
         String keyInFile = transactions.read(sql -> findLinesPaidUnder(sql, key).stream()
                 .limit(1)
-                .map(line -> sql.fetchSingle(BATCH_LINES, BATCH_LINES.BATCH_ID.eq(line.getBatchId()), BATCH_LINES.LINE.eq(line.getLine())))
+                .map(line -> sql.fetchSingle(
+                        BATCH_LINES, BATCH_LINES.BATCH_ID.eq(line.getBatchId()), BATCH_LINES.LINE.eq(line.getLine())))
                 .map(BatchLinesRecord::getOperationKey)
                 .findAny()
                 .orElse(key.operationKey().value()));

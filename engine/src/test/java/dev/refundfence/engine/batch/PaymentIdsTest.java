@@ -247,6 +247,20 @@ class PaymentIdsTest {
     }
 
     @Test
+    void rest_of_an_understated_payment_reaches_the_inbox() {
+        shop.approved(List.of(carrying("ticket", "order-1", "debit-1", null)));
+        shop.runAndSend();
+
+        long topUp = shop.approved(List.of(line("top-up", "order-1", 2_500L)));
+        register("order-1", "debit-1", 12_500);
+        long corrected = shop.approved(List.of(line("ticket", "order-1", null)));
+        shop.runAndSend();
+
+        assertThat(shop.batch(topUp).unhandledLines()).isOne();
+        assertThat(shop.batch(corrected).unhandledLines()).isOne();
+    }
+
+    @Test
     void amount_stays_above_what_has_left() {
         payFromFile("debit-1", "debit-1");
         StoredPayment before = stored("debit-1");

@@ -1,11 +1,11 @@
 package dev.refundfence.engine.batch;
 
-import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static dev.refundfence.engine.batch.BatchFixture.ANN;
 import static dev.refundfence.engine.batch.BatchFixture.BOB;
 import static dev.refundfence.engine.batch.BatchFixture.carrying;
 import static dev.refundfence.engine.batch.BatchFixture.key;
 import static dev.refundfence.engine.batch.BatchFixture.tickets;
+import static dev.refundfence.engine.schema.Tables.OPERATION_KEYS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.refund.CancelAnswer;
@@ -85,9 +85,11 @@ class SeveralFilesTest {
     @Test
     void withdrawal_reaches_a_file_that_is_already_checked() {
         var show = new OccasionKeys("show");
-        long first = shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
+        long first =
+                shop.approved(List.of(ticket(show.keyOf("", "order-1", null).value(), 2_000L)));
         shop.batches.cancel(first, ANN, "the tickets are missing");
-        long second = shop.checked(ANN, List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
+        long second =
+                shop.checked(ANN, List.of(ticket(show.keyOf("", "order-1", "A1").value(), 2_000L)));
 
         withdrawals.withdrawLine(first, 1, "ann", "took a voucher");
         shop.start(second, BOB);
@@ -108,7 +110,8 @@ class SeveralFilesTest {
 
         withdrawals.withdrawLine(second, 1, "ann", "took a voucher");
 
-        List<String> waived = shop.store.transactions.read(sql -> sql.fetchValues(OPERATION_KEYS.OPERATION_KEY, OPERATION_KEYS.WAIVED.isTrue()));
+        List<String> waived = shop.store.transactions.read(
+                sql -> sql.fetchValues(OPERATION_KEYS.OPERATION_KEY, OPERATION_KEYS.WAIVED.isTrue()));
         assertThat(waived).containsExactly("k-1");
     }
 

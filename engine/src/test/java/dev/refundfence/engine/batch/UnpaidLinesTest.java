@@ -239,7 +239,7 @@ class UnpaidLinesTest {
                 .containsExactly(tuple(key + ":again", new Money(9_000, "EUR"), PAID));
         assertThat(shop.lines(shop.checked(ANN, List.of(line(key, "order-1", null), line("b", "order-1", 1L)))))
                 .extracting(LineResult::verdict)
-                .containsExactly(LineVerdict.KNOWN, LineVerdict.ALREADY_REFUNDED);
+                .containsExactly(LineVerdict.KNOWN, LineVerdict.REFUSED);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.refundfence.http;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -93,7 +94,7 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
                 renamePropertiesToSnakeCase(schema);
-                schema.getProperties().values().forEach(ApiDocumentCustomizer::lowerCaseConstants);
+                lowerCaseEnumFields(type, schema);
                 markRequired(type, schema);
             }
         });
@@ -118,6 +119,18 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                                 .description(
                                         "RFC 9421, with Signature-Input and Content-Digest; see docs/reference/signed-requests.md"))
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
+    }
+
+    /** Only a {@link LowerCaseEnum} is written in lower case, alone or in a list. The ledger's statuses are not. */
+    private static void lowerCaseEnumFields(Class<?> type, Schema<?> schema) {
+        for (RecordComponent field : type.getRecordComponents()) {
+            ResolvableType fieldType = ResolvableType.forType(field.getGenericType());
+            Class<?> element = fieldType.asCollection().getGeneric().resolve(field.getType());
+            Schema<?> property = schema.getProperties().get(StrictJson.snakeCase(field.getName()));
+            if (property != null && LowerCaseEnum.class.isAssignableFrom(element)) {
+                lowerCaseConstants(property);
+            }
+        }
     }
 
     /** Swagger lists an enum's constants by their Java names. */

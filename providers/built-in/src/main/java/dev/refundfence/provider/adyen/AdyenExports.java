@@ -27,7 +27,8 @@ final class AdyenExports implements ExportFormat {
         return new Layout(id, amount, "main currency", "record type", ORDER_NUMBER, header.contains("record type"));
     }
 
-    // In the accounting report, the row Settled moves the amount out of Captured, and what is left after fees into Payable.
+    // In the accounting report, the row Settled moves the amount out of Captured, and what is left after fees into
+    // Payable.
     @Override
     public boolean showsNetAmount(CsvRow row) {
         String captured = row.text("captured (pc)");
