@@ -104,11 +104,31 @@ public final class Withdrawals {
             answer = cancel.apply(current);
         }
         if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
+            waivePredecessors(key);
             markWaitingLines(current);
         }
         return first instanceof CancelAnswer.Cancelled && answer instanceof CancelAnswer.CancelledBeforeRequest
                 ? first
                 : answer;
+    }
+
+    /** For example, {@code ticket-7} has failed and {@code ticket-7:again} is withdrawn. Nobody may then pay {@code ticket-7} by hand. */
+    private void waivePredecessors(RefundKey key) {
+        List<String> listedKeys = transactions.read(sql -> findLinesPaidUnder(sql, key).stream()
+                .map(line -> sql.fetchSingle(
+                                BATCH_LINES,
+                                BATCH_LINES.BATCH_ID.eq(line.getBatchId()),
+                                BATCH_LINES.LINE.eq(line.getLine()))
+                        .getOperationKey())
+                .distinct()
+                .toList());
+        for (String listed : listedKeys) {
+            RefundKey earlier = new RefundKey(key.caller(), new OperationKey(listed));
+            while (!earlier.equals(key)) {
+                cancellations.waiveIfUnpaid(earlier);
+                earlier = successorOf(earlier);
+            }
+        }
     }
 
     private boolean hasSuccessor(RefundKey key, CancelAnswer answer) {
