@@ -1,7 +1,6 @@
 package dev.refundfence.http;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.refundfence.core.LowerCaseEnum;
 import dev.refundfence.core.OperationKey;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
@@ -94,7 +93,6 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
             Schema<?> schema = document.getComponents().getSchemas().get(name);
             if (schema != null) {
                 renamePropertiesToSnakeCase(schema);
-                lowerCaseEnumFields(type, schema);
                 markRequired(type, schema);
             }
         });
@@ -121,23 +119,8 @@ public final class ApiDocumentCustomizer implements OperationCustomizer, OpenApi
                 .addSecurityItem(new SecurityRequirement().addList("signature"));
     }
 
-    /** Only a {@link LowerCaseEnum} is written in lower case, alone or in a list. The ledger's statuses are not. */
-    private static void lowerCaseEnumFields(Class<?> type, Schema<?> schema) {
-        for (RecordComponent field : type.getRecordComponents()) {
-            ResolvableType fieldType = ResolvableType.forType(field.getGenericType());
-            Class<?> element = fieldType.asCollection().getGeneric().resolve(field.getType());
-            Schema<?> property = schema.getProperties().get(StrictJson.snakeCase(field.getName()));
-            if (property != null && LowerCaseEnum.class.isAssignableFrom(element)) {
-                lowerCaseConstants(property);
-            }
-        }
-    }
-
     /** Swagger lists an enum's constants by their Java names. */
     private static void lowerCaseConstants(Schema<?> schema) {
-        if (schema.getItems() != null) {
-            lowerCaseConstants(schema.getItems());
-        }
         if (schema.getEnum() != null) {
             @SuppressWarnings("unchecked")
             Schema<Object> words = (Schema<Object>) schema;
