@@ -58,7 +58,17 @@ class BatchesController {
     record StartBody(
             String digest,
 
-            @ArraySchema(schema = @Schema(allowableValues = {"may_be_paid", "refunded_in_file", "repeats_line", "more_than_shown", "key_used"})) @Nullable
+            @ArraySchema(
+                    schema =
+                            @Schema(
+                                    allowableValues = {
+                                        "may_be_paid",
+                                        "refunded_in_file",
+                                        "repeats_line",
+                                        "more_than_shown",
+                                        "key_used"
+                                    }))
+            @Nullable
             List<@Nullable String> confirm) {}
 
     /**
