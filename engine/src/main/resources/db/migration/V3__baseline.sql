@@ -343,6 +343,7 @@ CREATE TABLE outflows (
 
 CREATE INDEX ix_outflows_payment ON outflows (caller, payment_id, job_id);
 CREATE INDEX ix_outflows_booked ON outflows (booked_at, job_id);
+CREATE INDEX ix_outflows_reversed ON outflows (reversed_at);
 CREATE INDEX ix_outflows_due ON outflows (provider, provider_account, next_look_up_at);
 -- Finds the outflows that were reported before their payment was registered, and by amount those that name no payment.
 CREATE INDEX ix_outflows_provider_payment ON outflows (provider_payment_id, caller, amount_minor);

@@ -100,8 +100,8 @@ public final class BatchRunner {
      * those batches, which takes seconds for 100,000. Returns whether any count has changed.
      */
     public boolean countUnpaidLines() {
-        List<BatchesRecord> counted = transactions.read(sql -> sql.selectFrom(BATCHES.forceIndex("ix_batches_count"))
-                .where(BATCHES.NEEDS_COUNT.isTrue())
+        List<BatchesRecord> counted = transactions.read(sql -> sql.selectFrom(BATCHES)
+                .where(BATCHES.NEEDS_COUNT.isTrue().or(BATCHES.ID.in(ReturnedMoney.findBatches(sql))))
                 .orderBy(BATCHES.ID.desc())
                 .fetch());
         return stepEach(counted, batch -> !BatchRows.hasLinesToSubmit(batch) && countUnpaidLines(batch));
@@ -110,7 +110,7 @@ public final class BatchRunner {
     private boolean countUnpaidLines(BatchesRecord batch) {
         UnpaidLines.Count count = new UnpaidLines(transactions, batch).count();
         boolean mayChange = count.lines() > 0 || count.hasOpenRefund();
-        if (mayChange && count.lines() == batch.getUnhandledLines()) {
+        if (mayChange == batch.getNeedsCount() && count.lines() == batch.getUnhandledLines()) {
             return false;
         }
         return transactions.write(sql -> {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +67,12 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
 
     private Chunk readChunk(int after) {
         return transactions.read(sql -> {
-            List<CheckedLine> lines = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK).stream()
-                    .filter(line -> line.verdict().mayBeOwed())
+            List<CheckedLine> page = CheckedLine.readPage(sql, batch.getId(), null, after, LINES_PER_CHUNK);
+            Map<String, Instant> returnedAt = ReturnedMoney.read(sql, batch, page);
+            List<CheckedLine> lines = page.stream()
+                    .filter(line -> line.verdict().mayBeOwed()
+                            || (line.verdict() == LineVerdict.ALREADY_REFUNDED
+                                    && returnedAt.containsKey(line.checked().getPaymentId())))
                     .toList();
             Map<String, SuccessorKeys.Latest> byKey =
                     SuccessorKeys.findLatest(sql, batch.getCaller(), CheckedLine.refundKeys(lines));
@@ -81,8 +86,11 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                 RefundJobsRecord refund = latest == null ? null : latest.lastRefund();
                 hasOpenRefund |= refund != null && refund.getClosedAt() == null;
                 boolean isWithdrawn = latest != null && latest.isWithdrawn();
-                if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.replace(line) && !isHandled(refund)) {
-                    unpaid.add(new Unpaid(line.uploaded(), endedAt(refund)));
+                Instant endedAt = line.verdict().mayBeOwed()
+                        ? endedAt(refund)
+                        : Objects.requireNonNull(returnedAt.get(line.checked().getPaymentId()));
+                if (!isWithdrawn && !isPaidBy(refund, line) && !newerFiles.replace(line) && !isHandled(endedAt)) {
+                    unpaid.add(new Unpaid(line.uploaded(), endedAt));
                 }
             }
             return new Chunk(unpaid, hasOpenRefund);
@@ -99,8 +107,8 @@ record UnpaidLines(Transactions transactions, BatchesRecord batch) {
                         && refund.getAmountMinor().equals(line.checked().getAmountMinor()));
     }
 
-    private boolean isHandled(@Nullable RefundJobsRecord refund) {
-        return batch.getHandledUntil() != null && !endedAt(refund).isAfter(batch.getHandledUntil());
+    private boolean isHandled(Instant endedAt) {
+        return batch.getHandledUntil() != null && !endedAt.isAfter(batch.getHandledUntil());
     }
 
     private Instant endedAt(@Nullable RefundJobsRecord refund) {

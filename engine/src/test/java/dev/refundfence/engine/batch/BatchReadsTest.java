@@ -12,12 +12,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.scenarios.DashboardProvider;
 import dev.refundfence.engine.schema.Tables;
 import dev.refundfence.engine.types.BatchState;
@@ -29,6 +34,8 @@ import dev.refundfence.provider.PaymentReadException;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.provider.ProviderOutcome.NotSent;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.RefundState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -188,6 +195,38 @@ class BatchReadsTest {
         long id = shop.checked(ANN, List.of(line("after", "order-1", null)));
 
         assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("balance_undecided");
+    }
+
+    @Test
+    void skipped_line_reaches_the_inbox_if_the_dashboard_refund_fails() {
+        askProvider();
+        register(ACCOUNT, 10_000);
+        DashboardProvider.Refund byHand = provider.make(null, 10_000);
+        refunded.put(ACCOUNT, 10_000L);
+        long id = shop.approved(List.of(line("ticket", "order-1", null)));
+        shop.runAndSend();
+        assertThat(shop.batch(id).unhandledLines()).isZero();
+
+        byHand.status = ReportedRefund.Status.FAILED;
+        refunded.clear();
+        deliverWebhook(byHand);
+        shop.countUnpaidLines();
+        assertThat(shop.batch(id).unhandledLines()).isOne();
+
+        shop.start(shop.checkedAgain(id, ANN), BatchFixture.BOB);
+        shop.sendTo(provider);
+        shop.runAndSend();
+        assertThat(shop.batches.listWithUnhandledLines(10)).isEmpty();
+        assertThat(shop.store.rows.job(shop.job("ticket")).getState()).isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    private void deliverWebhook(DashboardProvider.Refund refund) {
+        var inbox = new EvidenceInbox(shop.store.transactions);
+        inbox.store(Reports.webhooks(LEDGER, ACCOUNT, false), provider.event(refund, DashboardProvider.Form.FULL));
+        shop.store.asOwner("UPDATE outflows SET next_look_up_at = UTC_TIMESTAMP(6) WHERE next_look_up_at IS NOT NULL");
+        var lookUps = new OutflowLookUps(shop.store.transactions, Duration.ofHours(1));
+        WithoutTemporal.lookUpDue(
+                new OutflowCalls(lookUps, inbox, shop.providers), shop.store.transactions, LEDGER, ACCOUNT);
     }
 
     @Test
