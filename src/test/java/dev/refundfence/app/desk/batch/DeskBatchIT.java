@@ -122,7 +122,7 @@ class DeskBatchIT {
 
             // The payment fair-77 is known by now, so the same file gets a new preview.
             awaitText(upload(ann, file.getBytes(UTF_8)), "1 refund for €12.50");
-            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no second one was made");
+            assertThat(upload(ann, file.getBytes(UTF_8)).text()).contains("no new one was made");
             assertThat(ann.text()).contains("Asked for before 81");
             assertThat(ann.follow("Cancel the batch")
                             .type("Reason", "paid by transfer")
