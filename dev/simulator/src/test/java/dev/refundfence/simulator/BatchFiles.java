@@ -390,6 +390,7 @@ final class BatchFiles {
         };
         if (!isWithdrawn) {
             truth.say("It is too late to withdraw %s (%s).".formatted(line.key, move.how()));
+            shop.listen();
             checker.withdrawalRejected(line.key, line.payment());
             return true;
         }
