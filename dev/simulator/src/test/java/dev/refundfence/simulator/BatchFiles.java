@@ -390,13 +390,6 @@ final class BatchFiles {
         };
         if (!isWithdrawn) {
             truth.say("It is too late to withdraw %s (%s).".formatted(line.key, move.how()));
-            shop.listen();
-            // If the first refund was paid another way, the withdrawal is too late but still cancels the successor.
-            List<Request> refunds = truth.acceptedUnder(line.key);
-            if (refunds.stream().anyMatch(request -> request.heard == Heard.PAID_ANOTHER_WAY)
-                    && refunds.getLast().heard == Heard.CANCELLED) {
-                refunds.getLast().isWithdrawn = true;
-            }
             checker.withdrawalRejected(line.key, line.payment());
             return true;
         }

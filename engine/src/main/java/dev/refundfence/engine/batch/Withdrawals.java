@@ -20,7 +20,6 @@ import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.LineVerdict;
 import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.RefundState;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -107,19 +106,13 @@ public final class Withdrawals {
         }
         RefundKey current = key;
         CancelAnswer answer = first instanceof CancelAnswer.NotFound ? cancel.apply(key) : first;
-        while (hasSuccessor(current, answer) && (isPaidAnotherWay(answer) || cancellations.waiveIfUnpaid(current))) {
+        while (hasSuccessor(current, answer) && cancellations.waiveIfUnpaid(current)) {
             current = successorOf(current);
             answer = cancel.apply(current);
         }
         if (answer instanceof CancelAnswer.Cancelled || answer instanceof CancelAnswer.CancelledBeforeRequest) {
             markWaitingLines(current);
-            // The line is stopped now. But if an earlier key was paid another way, the customer must not get a voucher
-            // too.
-            for (RefundKey earlier : findUsedUpKeys(key, current)) {
-                if (!cancellations.waiveIfUnpaid(earlier)) {
-                    return cancel.apply(earlier);
-                }
-            }
+            findPredecessors(key).forEach(cancellations::waiveIfUnpaid);
         }
         // A cancelled refund tells the caller more than its successor's tombstone.
         return first instanceof CancelAnswer.Cancelled && answer instanceof CancelAnswer.CancelledBeforeRequest
@@ -127,12 +120,8 @@ public final class Withdrawals {
                 : answer;
     }
 
-    private static boolean isPaidAnotherWay(CancelAnswer answer) {
-        return answer instanceof CancelAnswer.Closed closed && closed.status().state() == RefundState.PAID_ANOTHER_WAY;
-    }
-
-    /** The keys before {@code last}, starting with the one in the file. {@code key} is that one, or any of its successors. */
-    private List<RefundKey> findUsedUpKeys(RefundKey key, RefundKey last) {
+    /** If the key is a line's successor key, the keys that the line has used up before it. */
+    private List<RefundKey> findPredecessors(RefundKey key) {
         String keyInFile = transactions.read(sql -> findLinesPaidUnder(sql, key).stream()
                 .limit(1)
                 .map(line -> sql.fetchSingle(
@@ -142,7 +131,7 @@ public final class Withdrawals {
                 .orElse(key.operationKey().value()));
         return Stream.iterate(
                         new RefundKey(key.caller(), new OperationKey(keyInFile)),
-                        next -> !next.equals(last),
+                        next -> !next.equals(key),
                         Withdrawals::successorOf)
                 .toList();
     }

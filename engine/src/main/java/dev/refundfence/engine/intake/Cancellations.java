@@ -94,14 +94,14 @@ public final class Cancellations {
      * Records that a refund which has failed or come back is no longer owed, for example because the customer has taken a voucher. It leaves
      * the inbox, and operators cannot pay it by a manual payout. Its state stays. Does nothing for any other refund. Idempotent.
      *
-     * @return false if the customer was paid another way, or may have been since the failure; nothing is changed then
+     * @return false if the refund may have been paid since its failure; nothing is changed then
      */
     public boolean waiveIfUnpaid(RefundKey key) {
         return transactions.write(sql -> {
             RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
             if (refund == null || (refund.state() != RefundState.FAILED && refund.state() != RefundState.RETURNED)) {
-                return refund == null || refund.state() != RefundState.PAID_ANOTHER_WAY;
+                return true;
             }
             if (CancelRule.mayBePaidAfterFailure(refund)) {
                 return false;
