@@ -49,7 +49,7 @@ final class GuardsPage {
                 - Limits: two workers, three claims, two duplicate executions, two operator actions, one hint, two kinds of fault at a time.
                 - The database keeps what it commits. [Recovery mode](../how-to/restore.md) handles a restore, and `FenceStatementsTest` checks that the
                   claim id rejects a fence whose attempt number was issued twice.
-                - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md#guards), disputes, acceptance, forged messages,
+                - Not modelled: a wrong account, pauses, [batches](../explanation/batches.md), disputes, acceptance, forged messages,
                   held refunds, cancels after a refusal, unapproved bank transfers,
                   an amount that differs from the refund request, and a listing that never ends.
                 - The look-ups of outflows, and money between keys, are left to `SimulatorTest` ([outflows.md](../explanation/outflows.md)).
