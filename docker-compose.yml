@@ -145,6 +145,8 @@ services:
       REFUNDS_PROVIDERS_LEDGER_SECRET: ${STACK_LEDGER_SECRET:?run deploy/make-secrets}
       REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0: ${STACK_WEBHOOK_SECRET:?run deploy/make-secrets}
       # `. deploy/caller.env` loads this caller's secret and bearer key into a shell.
+      # Whoever can reach this Temporal server may request refunds, without a signature.
+      REFUNDS_WORKFLOW_AUTHENTICATION: namespace
       REFUNDS_CALLERS_SHOP_SECRETS_0: ${STACK_CALLER_SECRET:?run deploy/make-secrets}
       REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0: ${STACK_BEARER_KEY_HASH:?run deploy/make-secrets}
       # For the review commands: REFUNDS_OPERATOR=operator, and REFUNDS_OPERATOR_PASSWORD with this value from .env.

@@ -1,5 +1,8 @@
 package dev.refundfence.activity;
 
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.db.RecoveryModeException;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.calls.WorkerSteps;
@@ -23,13 +26,13 @@ import java.util.UUID;
 
 /** Delegates each step of a refund to the class that implements it. Thread-safe. */
 public record RefundActivitiesImpl(
-        SignedRequestHandler signedRequests,
+        WorkflowRequests requests,
+        Withdrawals withdrawals,
         Claims claims,
         Admissions admissions,
         PermitBalances permitBalances,
         WorkerSteps steps,
-        DeskLinks desk,
-        TemporalStore temporalStore)
+        DeskLinks desk)
         implements RefundActivities {
 
     /** Tells the address of a refund's page at the desk. */
@@ -37,34 +40,35 @@ public record RefundActivitiesImpl(
         String urlOf(RefundKey refund);
     }
 
-    /** Tells whether the Temporal server may take the workflow ids of {@code aB1} and {@code Ab1} for one. Throws if it does not answer. */
-    public interface TemporalStore {
-        boolean mayIgnoreCaseOfIds();
+    @Override
+    public AcceptAnswer accept(RefundRequest request) {
+        return StepRunner.run("accept", () -> requests.accept(request));
     }
 
     @Override
-    public AcceptAnswer accept(RefundRequest request, boolean isPlainStart) {
-        if (isPlainStart && temporalStore.mayIgnoreCaseOfIds()) {
-            return new AcceptAnswer.Refused(
-                    RefusalCode.ACCEPT_MISSING,
-                    "start: send the same request as update-with-start, with the update accept (docs/how-to/start-a-workflow.md)."
-                            + " This Temporal server may store in MySQL, where a plain start of the key aB1 can return the result of Ab1");
-        }
-        return StepRunner.run("accept", () -> signedRequests.accept(request));
+    public CancelResult cancel(RefundKey key) {
+        return StepRunner.run("cancel", () -> {
+            try {
+                return switch (withdrawals.cancelFromWorkflow(key)) {
+                    case CancelAnswer.AlreadyBegun sent -> CancelResult.TOO_LATE;
+                    case CancelAnswer.Closed closed -> CancelResult.TOO_LATE;
+                    case CancelAnswer.InProgress busy -> CancelResult.TRY_LATER;
+                    case CancelAnswer.Cancelled cancelled -> CancelResult.CANCELLED;
+                    case CancelAnswer.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
+                    case CancelAnswer.NotFound nothingToPay -> CancelResult.CANCELLED;
+                };
+            } catch (RecoveryModeException noCancelsNow) {
+                // Not retried here, because the run must keep looking its refund up during recovery.
+                return CancelResult.TRY_LATER;
+            }
+        });
     }
 
     @Override
-    public CancelAnswer cancel(RefundRequest keyOnlyRequest) {
-        return StepRunner.run("cancel", () -> signedRequests.cancel(keyOnlyRequest));
-    }
-
-    @Override
-    public void replaceCancelledRun() {
+    public void replaceRun(RefundKey key) {
         ActivityExecutionContext context = Activity.getExecutionContext();
         RefundStarts.replaceCancelledRun(
-                context.getWorkflowClient(),
-                context.getInfo().getWorkflowId(),
-                context.getInfo().getWorkflowRunId());
+                context.getWorkflowClient(), key, context.getInfo().getWorkflowRunId());
     }
 
     @Override
@@ -88,21 +92,26 @@ public record RefundActivitiesImpl(
 
     @Override
     public WriteAnswer complete(Fence fence) {
-        return StepRunner.run("complete", () -> steps.writeDecision(fence));
+        return StepRunner.run("complete", () -> steps.write(fence, Verdict.COMPLETE));
     }
 
     @Override
     public WriteAnswer reschedule(Fence fence) {
-        return StepRunner.run("reschedule", () -> steps.writeDecision(fence));
+        return StepRunner.run("reschedule", () -> steps.write(fence, Verdict.RESCHEDULE));
     }
 
     @Override
     public WriteAnswer fail(Fence fence) {
-        return StepRunner.run("fail", () -> steps.writeDecision(fence));
+        return StepRunner.run("fail", () -> steps.write(fence, Verdict.FAIL));
+    }
+
+    @Override
+    public WriteAnswer closeAsPaidAnotherWay(Fence fence) {
+        return StepRunner.run("closeAsPaidAnotherWay", () -> steps.write(fence, Verdict.PAID_ANOTHER_WAY));
     }
 
     @Override
     public WriteAnswer manualReview(Fence fence) {
-        return StepRunner.run("manualReview", () -> steps.writeDecision(fence));
+        return StepRunner.run("manualReview", () -> steps.write(fence, Verdict.MANUAL_REVIEW));
     }
 }

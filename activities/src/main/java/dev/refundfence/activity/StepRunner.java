@@ -32,13 +32,6 @@ final class StepRunner {
             return result;
         } catch (CommitUnknownException e) {
             throw failure(FailureTypes.COMMIT_UNKNOWN, step, e);
-        } catch (RecoveryModeException e) {
-            // Temporal retries the step until recovery mode ends, and logs a benign failure only at debug level.
-            throw ApplicationFailure.newBuilder()
-                    .setType(FailureTypes.DATABASE)
-                    .setMessage(step + ": " + e.getMessage())
-                    .setCategory(ApplicationErrorCategory.BENIGN)
-                    .build();
         } catch (DatabaseFailedException e) {
             throw failure(FailureTypes.DATABASE, step, e);
         }

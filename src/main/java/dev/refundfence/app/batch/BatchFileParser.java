@@ -400,17 +400,14 @@ final class BatchFileParser implements Iterator<BatchLine> {
             return null;
         }
         var request = new PaymentRequest(
-                caller.value(),
-                paymentId,
                 row.text("provider").toLowerCase(Locale.ROOT),
                 account,
                 row.text("provider_payment_id"),
                 row.optional("seller"),
                 captured == null ? null : captured.minor(),
                 captured == null ? null : captured.currency(),
-                null,
                 null);
-        PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(request);
+        PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(caller.value(), paymentId, request);
         if (parsed instanceof PaymentRequestValidator.Refused wrong) {
             throw new InvalidValueException(LineError.PAYMENT_INVALID, wrong.message());
         }

@@ -1,6 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
@@ -8,6 +9,7 @@ import dev.refundfence.http.task.PollingTask;
 import dev.refundfence.http.task.TaskWatch;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.TaskQueues;
 import dev.refundfence.workflow.contract.WorkflowIds;
 import io.grpc.StatusRuntimeException;
 import io.opentelemetry.context.Context;
@@ -32,7 +34,7 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * Paces the work at the providers (docs/explanation/dispatcher.md). {@link Admissions} picks ("admits") the due work for which a provider's
  * rate limit has room. This class starts or wakes the workflow of each admitted refund, and itself runs the admitted look-ups that belong
- * to no workflow. Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the admission expires and
+ * to no workflow. A refund whose workflow has a timer is left to that workflow, unless it queues or is overdue. Each instance runs one. It keeps no backlog in memory: if a start fails or the process dies, the admission expires and
  * the refund is due again. Thread-safe.
  */
 public final class Dispatcher {
@@ -48,6 +50,7 @@ public final class Dispatcher {
     private final Admissions admissions;
     private final PermitBalances permitBalances;
     private final OutflowCalls outflowCalls;
+    private final Withdrawals withdrawals;
     private final WorkflowClient client;
     private final TaskWatch watch;
     private final PollingTask rounds;
@@ -60,11 +63,13 @@ public final class Dispatcher {
             Admissions admissions,
             PermitBalances permitBalances,
             OutflowCalls outflowCalls,
+            Withdrawals withdrawals,
             WorkflowClient client,
             TaskWatch watch) {
         this.admissions = admissions;
         this.permitBalances = permitBalances;
         this.outflowCalls = outflowCalls;
+        this.withdrawals = withdrawals;
         this.client = client;
         this.watch = watch;
         this.rounds = new PollingTask("dispatcher", ROUND_LIMIT, watch);
@@ -162,11 +167,17 @@ public final class Dispatcher {
             // Temporal on MySQL may answer for aB1 with the run of Ab1, which will never claim aB1. It shows a stale
             // copy of that run, which seems to wait for a worker for ever.
             boolean isOfAnotherRefund = !run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
+            boolean hasNoWorker = !run.getTaskQueue().equals(TaskQueues.REFUNDS);
             // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
             // refund meanwhile.
             if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                    && (isOfAnotherRefund || !isWaitingForFreeWorker(run.getRawDescription()))
+                    && (isOfAnotherRefund || hasNoWorker || !isWaitingForFreeWorker(run.getRawDescription()))
                     && admissions.isUnclaimed(refund)) {
+                // The new run would not know that somebody has cancelled this one.
+                if (!isOfAnotherRefund
+                        && run.getRawDescription().getWorkflowExtendedInfo().getCancelRequested()) {
+                    withdrawals.cancelFromWorkflow(key);
+                }
                 client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                                 .setWorkflowExecution(run.getExecution())
                                 .build())

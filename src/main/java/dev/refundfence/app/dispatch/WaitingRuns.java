@@ -1,9 +1,7 @@
 package dev.refundfence.app.dispatch;
 
 import com.google.protobuf.ByteString;
-import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.Claims;
-import dev.refundfence.engine.fence.NeverDueRefunds;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundSearchAttributes;
@@ -18,7 +16,10 @@ import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +29,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Keeps Temporal's UI true for waiting refunds that the dispatcher does not wake. No payment depends on it. Each pass checks the next page,
- * and instances need no coordination.
+ * Keeps Temporal's UI true for waiting refunds that the dispatcher does not wake. No payment depends on it. Instances need no coordination.
  */
 @Component
 final class WaitingRuns {
@@ -37,41 +37,61 @@ final class WaitingRuns {
     private static final Logger LOG = LoggerFactory.getLogger(WaitingRuns.class);
     private static final int PAGE_SIZE = 100;
     private static final String OPEN = "WorkflowType='RefundWorkflow' AND ExecutionStatus='Running'";
+    private static final String TERMINATED = "WorkflowType='RefundWorkflow' AND ExecutionStatus='Terminated'";
+    // Temporal lists a run a little after it has closed, and by its own clock.
+    private static final Duration LISTING_OVERLAP = Duration.ofMinutes(1);
     // A run that has not waited yet shows none of these.
     private static final Set<String> WAITING_STATES = Set.of("ready", "running", "manual_review");
 
     private final Claims claims;
     private final WorkflowClient client;
-    private final NeverDueRefunds neverDue;
     private final int pageSize;
     private volatile ByteString nextPage = ByteString.EMPTY;
+    // The first pass includes runs that were terminated while no instance was up.
+    private volatile Instant terminatedSince = Instant.now().minus(Duration.ofDays(1));
 
     @Autowired
-    WaitingRuns(Transactions transactions, Claims claims, WorkflowClient client) {
-        this(transactions, claims, client, PAGE_SIZE);
+    WaitingRuns(Claims claims, WorkflowClient client) {
+        this(claims, client, PAGE_SIZE);
     }
 
-    WaitingRuns(Transactions transactions, Claims claims, WorkflowClient client, int pageSize) {
+    WaitingRuns(Claims claims, WorkflowClient client, int pageSize) {
         this.claims = claims;
         this.client = client;
-        this.neverDue = new NeverDueRefunds(transactions);
         this.pageSize = pageSize;
     }
 
-    /** Starts a run for each refund that is held or in review and has lost its own, for example because somebody has terminated it. */
+    /** Starts a new run for each open refund whose run was terminated, because terminating a run does not stop its refund. */
     @Scheduled(
             fixedRateString = "${refunds.admission-timeout:15s}",
             initialDelayString = "${refunds.admission-timeout:15s}")
-    void startMissingRuns() {
+    void replaceTerminatedRuns() {
+        Instant started = Instant.now();
+        String query = TERMINATED + " AND CloseTime > '" + terminatedSince + "'";
         try {
-            for (ValidRefundRequest refund : neverDue.next(pageSize)) {
-                if (RefundStarts.startIfMissing(client, refund)) {
-                    LOG.info("refund {} is held or in review and had no run; it has one again", refund.key());
-                }
-            }
-        } catch (DatabaseFailedException | WorkflowServiceException e) {
-            LOG.warn("the runs of holds and reviews could not be checked, will retry: {}", e.getMessage());
+            client.listExecutions(query)
+                    .flatMap(run -> WorkflowIds.keyOf(run.getExecution().getWorkflowId()).stream())
+                    .distinct()
+                    .map(claims::findOpen)
+                    .flatMap(Optional::stream)
+                    .forEach(this::startIfMissing);
+            terminatedSince = started.minus(LISTING_OVERLAP);
+        } catch (DatabaseFailedException | StatusRuntimeException | WorkflowServiceException e) {
+            logFailure("terminated", e);
         }
+    }
+
+    private void startIfMissing(ValidRefundRequest refund) {
+        if (RefundStarts.startIfMissing(client, refund)) {
+            LOG.info("the run of refund {} was terminated, and a new one has started", refund.key());
+        }
+    }
+
+    private static void logFailure(String kindOfRuns, RuntimeException e) {
+        // The embedded test server can list no runs, and has no UI that could show them.
+        boolean isEmbedded = Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
+        LOG.atLevel(isEmbedded ? Level.DEBUG : Level.WARN)
+                .log("the {} runs could not be checked, will retry: {}", kindOfRuns, e.getMessage());
     }
 
     /**
@@ -87,10 +107,7 @@ final class WaitingRuns {
             // The first failure ends the page, because each try takes a minute while Temporal is partly away.
             listNextPage().forEach(this::refresh);
         } catch (DatabaseFailedException | StatusRuntimeException | WorkflowServiceException e) {
-            // The embedded test server can list no runs, and has no UI that could show them.
-            boolean isEmbedded = Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED;
-            LOG.atLevel(isEmbedded ? Level.DEBUG : Level.WARN)
-                    .log("the waiting runs could not be checked, will retry: {}", e.getMessage());
+            logFailure("waiting", e);
         }
     }
 

@@ -87,7 +87,7 @@ class PaymentsController {
             @Nullable String currency,
             @Nullable List<EarlierRefundBody> earlierRefunds) {
 
-        PaymentRequest toRequest(String caller, String paymentId) {
+        PaymentRequest toRequest() {
             if (earlierRefunds != null && earlierRefunds.stream().anyMatch(Objects::isNull)) {
                 throw StrictJson.invalid("earlier_refunds must be a list of objects");
             }
@@ -97,16 +97,7 @@ class PaymentsController {
                             .map(EarlierRefundBody::toEarlierRefund)
                             .toList();
             return new PaymentRequest(
-                    caller,
-                    paymentId,
-                    provider,
-                    providerAccount,
-                    providerPaymentId,
-                    seller,
-                    capturedMinor,
-                    currency,
-                    earlier,
-                    null);
+                    provider, providerAccount, providerPaymentId, seller, capturedMinor, currency, earlier);
         }
     }
 
@@ -246,7 +237,7 @@ class PaymentsController {
     }
 
     private static ValidPaymentRequest parseOrThrow(String caller, String paymentId, PaymentBody body) {
-        return switch (PaymentRequestValidator.parse(body.toRequest(caller, paymentId))) {
+        return switch (PaymentRequestValidator.parse(caller, paymentId, body.toRequest())) {
             case PaymentRequestValidator.Parsed fine -> fine.request();
             case PaymentRequestValidator.Refused wrong -> throw IntakeProblem.of(wrong.code(), wrong.message());
         };

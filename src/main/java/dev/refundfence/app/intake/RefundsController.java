@@ -183,9 +183,7 @@ class RefundsController {
                 body.reason(),
                 body.metadata(),
                 Boolean.TRUE.equals(body.bulk()),
-                payment == null ? null : payment.toRequest(caller.getName(), paymentId),
-                null,
-                null,
+                payment == null ? null : payment.toRequest(),
                 body.all(),
                 body.seenRefundableMinor(),
                 body.providerFields());
@@ -286,8 +284,6 @@ class RefundsController {
                         IntakeProblem.IN_PROGRESS,
                         "a worker is processing it, or it may have been paid in another way; try again after Retry-After",
                         busy.retryAfter());
-            case CancelAnswer.SignatureInvalid never ->
-                throw new IllegalStateException("the store checks no signatures");
             case CancelAnswer.NotFound never -> throw new IllegalStateException("an unknown key gets a tombstone");
         };
     }

@@ -93,8 +93,6 @@ public final class RefundRequestService {
                 null,
                 false,
                 null,
-                null,
-                null,
                 refund.all(),
                 refund.seenRefundableMinor(),
                 refund.providerFields());

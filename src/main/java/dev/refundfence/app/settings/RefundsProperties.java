@@ -5,6 +5,7 @@ import dev.refundfence.signature.WebhookSecret;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotBlank;
 import jakarta.validation.constraints.NotEmpty;
+import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraints.Size;
@@ -43,8 +44,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param signatureWindow How far a signature's time may differ from ours, in either direction.
  * @param maxWait The longest that a refund request with {@code Prefer: wait} waits for its provider's first answer, in whole seconds.
  *     Keep it well below the time-out of your proxy. With 0s no request waits.
- * @param allowUnsignedRequests Whether refund requests through Temporal need no signature. Set it only if you trust every
- *     user of the namespace (see docs/explanation/security.md).
+ * @param workflowAuthentication Required. With {@code namespace}, whoever may start workflows in the Temporal namespace may request refunds
+ *     as any caller. With {@code signature}, each request must be signed with its caller's secret (see docs/explanation/security.md).
  * @param allowPlainHttpBearerKeys Whether bearer keys are accepted from other machines without TLS. Set it only if nobody else can read
  *     the traffic, as with a container whose port is published on 127.0.0.1.
  * @param providers the providers by name
@@ -85,7 +86,11 @@ public record RefundsProperties(
         @DurationMax(minutes = 10, message = "must be 0s to 10m")
         Duration maxWait,
 
-        @DefaultValue("false") boolean allowUnsignedRequests,
+        @NotNull(
+                message =
+                        "is required: set namespace to trust every user of the Temporal namespace, or signature to require signed requests")
+        WorkflowAuthentication workflowAuthentication,
+
         @DefaultValue("false") boolean allowPlainHttpBearerKeys,
 
         @DefaultValue @NotEmpty(message = "is empty: set up at least one, as its page in docs/providers says")
@@ -408,5 +413,11 @@ public record RefundsProperties(
     /** Returns every validation error, each with its key and the fix; empty if the settings are valid. */
     public List<String> validate() {
         return SettingsValidator.validate(this);
+    }
+
+    /** How a workflow's request proves its caller. */
+    public enum WorkflowAuthentication {
+        NAMESPACE,
+        SIGNATURE
     }
 }

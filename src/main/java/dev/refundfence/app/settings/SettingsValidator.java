@@ -105,17 +105,14 @@ final class SettingsValidator {
         Set<String> providers = settings.providers().keySet();
         checkAmong(
                 errors, "refunds.desk.dashboards", settings.desk().dashboards().keySet(), providers);
-        // A caller that need not sign has no settings.
-        if (!settings.allowUnsignedRequests()) {
-            Set<String> callers = settings.callers().keySet();
-            checkAmong(errors, "refunds.sso.callers", settings.sso().callers().keySet(), callers);
-            for (int i = 0; i < settings.operators().size(); i++) {
-                checkAmong(
-                        errors,
-                        "refunds.operators[" + i + "].callers",
-                        settings.operators().get(i).callers(),
-                        callers);
-            }
+        Set<String> callers = settings.callers().keySet();
+        checkAmong(errors, "refunds.sso.callers", settings.sso().callers().keySet(), callers);
+        for (int i = 0; i < settings.operators().size(); i++) {
+            checkAmong(
+                    errors,
+                    "refunds.operators[" + i + "].callers",
+                    settings.operators().get(i).callers(),
+                    callers);
         }
     }
 

@@ -1,9 +1,8 @@
 package dev.refundfence.app.startup;
 
-import dev.refundfence.activity.PaymentActivityImpl;
 import dev.refundfence.activity.RefundActivitiesImpl;
 import dev.refundfence.activity.RequestVerifier;
-import dev.refundfence.activity.SignedRequestHandler;
+import dev.refundfence.activity.WorkflowRequests;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.metrics.ProviderCallObserver;
 import dev.refundfence.app.settings.RefundsProperties;
@@ -34,10 +33,9 @@ import org.springframework.context.annotation.Import;
 @Import({
     PermitBalances.class,
     UnansweredSends.class,
-    SignedRequestHandler.class,
+    WorkflowRequests.class,
     WorkerSteps.class,
     RefundActivitiesImpl.class,
-    PaymentActivityImpl.class,
     Dispatcher.class
 })
 public class ProcessingConfiguration {
@@ -94,7 +92,14 @@ public class ProcessingConfiguration {
                         callerSettings.secrets().stream()
                                 .map(RequestSigner::new)
                                 .toList()));
-        return new RequestVerifier(signers, properties.allowUnsignedRequests());
+        return new RequestVerifier(
+                signers, properties.workflowAuthentication() == RefundsProperties.WorkflowAuthentication.NAMESPACE);
+    }
+
+    // A caller's name and an operation key have no character that a query would have to escape.
+    @Bean
+    RefundActivitiesImpl.DeskLinks deskLinks(RefundsProperties properties) {
+        return key -> properties.desk().url() + "/refund?caller=" + key.caller() + "&key=" + key.operationKey();
     }
 
     @Bean

@@ -1,8 +1,5 @@
 package dev.refundfence.app.temporal;
 
-import dev.refundfence.activity.OutcomesActivityImpl;
-import dev.refundfence.activity.PaymentActivityImpl;
-import dev.refundfence.activity.StatusActivityImpl;
 import dev.refundfence.app.dispatch.Dispatcher;
 import dev.refundfence.app.recovery.RecoveryMonitor;
 import dev.refundfence.app.settings.StartRefusedException;
@@ -14,12 +11,9 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.provider.ProviderContract;
-import dev.refundfence.workflow.OutcomesWorkflowImpl;
-import dev.refundfence.workflow.PaymentWorkflowImpl;
+import dev.refundfence.workflow.RefundDataConverter;
 import dev.refundfence.workflow.RefundWorkflowImpl;
-import dev.refundfence.workflow.StatusWorkflowImpl;
 import dev.refundfence.workflow.contract.RefundActivities;
-import dev.refundfence.workflow.contract.RefundDataConverter;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.client.WorkflowClient;
 import io.temporal.common.converter.DataConverter;
@@ -40,9 +34,9 @@ import org.springframework.context.annotation.DependsOn;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because nearly all workflow steps are local activities, which are not polled for. The main
-    // regular activity is the step that claims a refund after a client has requested it by a workflow update.
-    private static final int ACTIVITY_POLLERS = 4;
+    // Few pollers suffice, because a worker usually gets a provider call eagerly, with the response to its workflow
+    // task.
+    private static final int ACTIVITY_POLLERS = 8;
 
     // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.
     private static final int WORKFLOW_POLLERS = 24;
@@ -83,24 +77,15 @@ class TemporalConfiguration {
      */
     @Bean
     @DependsOn("temporalWorkers")
-    InitializingBean workflowsAndActivities(
-            WorkerFactory factory,
-            RefundActivities refunds,
-            PaymentActivityImpl payments,
-            StatusActivityImpl status,
-            OutcomesActivityImpl outcomes) {
+    InitializingBean workflowsAndActivities(WorkerFactory factory, RefundActivities activities) {
         return () -> {
             Worker worker = factory.tryGetWorker(TaskQueues.REFUNDS);
             if (worker == null) {
                 throw StartRefusedException.wrongConfiguration(
                         List.of("spring.temporal.workers[0].task-queue must be " + TaskQueues.REFUNDS));
             }
-            worker.registerWorkflowImplementationTypes(
-                    RefundWorkflowImpl.class,
-                    PaymentWorkflowImpl.class,
-                    StatusWorkflowImpl.class,
-                    OutcomesWorkflowImpl.class);
-            worker.registerActivitiesImplementations(refunds, payments, status, outcomes);
+            worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
+            worker.registerActivitiesImplementations(activities);
         };
     }
 
@@ -110,14 +95,14 @@ class TemporalConfiguration {
     }
 
     /**
-     * The number of workflow task slots. A call to a provider occupies one until it ends, so the count includes the most calls that each
-     * provider can have in flight. An unresponsive provider then cannot starve the others.
+     * How many activities and workflow tasks may run at once. It includes the most calls that each provider can have in flight, so that an
+     * unresponsive provider cannot starve the others. A workflow task calls a provider only to read the payment of a new request.
      */
-    record WorkflowTaskSlots(int count) {}
+    record WorkerSlots(int count) {}
 
     @Bean
-    WorkflowTaskSlots workflowTaskSlots(Providers providers, ProviderControls controls) {
-        return new WorkflowTaskSlots(MAX_CONCURRENT_DATABASE_STEPS
+    WorkerSlots workerSlots(Providers providers, ProviderControls controls) {
+        return new WorkerSlots(MAX_CONCURRENT_DATABASE_STEPS
                 + providers.names().stream()
                         .mapToInt(name -> maxCallsInFlight(
                                 providers.get(name).contract(),
@@ -126,7 +111,7 @@ class TemporalConfiguration {
     }
 
     @Bean
-    WorkerOptionsCustomizer workerOptions(WorkflowTaskSlots slots) {
+    WorkerOptionsCustomizer workerOptions(WorkerSlots slots) {
         return (options, name, queue) -> {
             WorkerOptions given = options.build();
             return options.setMaxConcurrentWorkflowTaskExecutionSize(
@@ -134,7 +119,7 @@ class TemporalConfiguration {
                     .setMaxConcurrentLocalActivityExecutionSize(
                             orDefault(given.getMaxConcurrentLocalActivityExecutionSize(), slots.count()))
                     .setMaxConcurrentActivityExecutionSize(
-                            orDefault(given.getMaxConcurrentActivityExecutionSize(), MAX_CONCURRENT_DATABASE_STEPS))
+                            orDefault(given.getMaxConcurrentActivityExecutionSize(), slots.count()))
                     .setMaxConcurrentWorkflowTaskPollers(
                             orDefault(given.getMaxConcurrentWorkflowTaskPollers(), WORKFLOW_POLLERS))
                     .setMaxConcurrentActivityTaskPollers(
@@ -146,10 +131,10 @@ class TemporalConfiguration {
         };
     }
 
-    // The cache has room for every run that is executing. Evicting a run during its provider call would block the
+    // The cache has room for every run that is executing. Evicting a run during a local activity would block the
     // workflow task that needs its place in the cache.
     @Bean
-    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(WorkflowTaskSlots slots) {
+    TemporalOptionsCustomizer<WorkerFactoryOptions.Builder> factoryOptions(WorkerSlots slots) {
         return options -> options.setWorkflowCacheSize(
                 orDefault(options.build().getWorkflowCacheSize(), slots.count() + MAX_CACHED_WAITING_RUNS));
     }

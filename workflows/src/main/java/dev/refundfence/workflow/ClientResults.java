@@ -3,16 +3,13 @@ package dev.refundfence.workflow;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +19,6 @@ final class ClientResults {
 
     /** The code for a request whose operation key was already used for a different refund. */
     private static final String KEY_CONFLICT_CODE = "operation_key_conflict";
-
-    private static final Map<Class<? extends CancelAnswer>, String> CANCEL_ANSWER_NAMES = Map.of(
-            CancelAnswer.Cancelled.class, CancelResult.CANCELLED,
-            CancelAnswer.AlreadyBegun.class, CancelResult.ALREADY_BEGUN,
-            CancelAnswer.InProgress.class, CancelResult.IN_PROGRESS,
-            CancelAnswer.Closed.class, CancelResult.CLOSED,
-            CancelAnswer.NotFound.class, CancelResult.NOT_FOUND,
-            CancelAnswer.SignatureInvalid.class, CancelResult.SIGNATURE_INVALID);
 
     private static final Pattern HTTP_FIELD_NAME = Pattern.compile(
             "\\b(operation_key|payment_id|amount_minor|captured_minor|provider_account"
@@ -70,57 +59,19 @@ final class ClientResults {
                 status.providerRefundId());
     }
 
-    /** Whether the workflow may go on to call the provider; false if the refund has ended, is on hold or is in review. */
-    static boolean providerCallMayFollow(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Refused refused) {
-            return !refused.code().isStoredAsFailedRefund();
-        }
-        RefundStatus refund = acceptedRefund(answer);
-        return refund == null || refund.dueIn() != null;
-    }
-
-    static boolean providerCallMayFollow(CancelAnswer answer) {
-        RefundStatus refund = statusOrNull(answer);
-        boolean hasNoRefund =
-                answer instanceof CancelAnswer.NotFound || answer instanceof CancelAnswer.CancelledBeforeRequest;
-        return refund == null ? !hasNoRefund : refund.dueIn() != null;
-    }
-
-    private static @Nullable RefundStatus statusOrNull(CancelAnswer answer) {
-        if (answer instanceof CancelAnswer.Cancelled cancelled) {
-            return cancelled.status();
-        }
-        if (answer instanceof CancelAnswer.AlreadyBegun begun) {
-            return begun.status();
-        }
-        return answer instanceof CancelAnswer.Closed closed ? closed.status() : null;
-    }
-
-    static boolean isRequestStoredAsRefund(AcceptAnswer answer) {
+    /** Whether the request has a refund in the database. One that exceeds what is left is stored as a failed refund. */
+    static boolean isStored(AcceptAnswer answer) {
         return answer instanceof AcceptAnswer.Refused refused
                 ? refused.code().isStoredAsFailedRefund()
                 : !(answer instanceof AcceptAnswer.Conflict);
     }
 
     /** The refund that this or an earlier request stored; null after a refusal or a conflict. */
-    static @Nullable RefundStatus acceptedRefund(AcceptAnswer answer) {
+    private static @Nullable RefundStatus acceptedRefund(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Accepted now) {
             return now.refund();
         }
         return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
-    }
-
-    static CancelResult toClient(CancelAnswer answer) {
-        if (answer instanceof CancelAnswer.CancelledBeforeRequest) {
-            return new CancelResult(CancelResult.CANCELLED, RefundState.CANCELLED.word(), 0);
-        }
-        RefundStatus refund = statusOrNull(answer);
-        return new CancelResult(
-                Objects.requireNonNull(CANCEL_ANSWER_NAMES.get(answer.getClass())),
-                refund == null ? null : stateName(refund),
-                answer instanceof CancelAnswer.InProgress busy
-                        ? busy.retryAfter().toMillis()
-                        : 0);
     }
 
     /** The result of a closed refund. {@code refusal} is the message with which its request was refused; null if this run saw none. */

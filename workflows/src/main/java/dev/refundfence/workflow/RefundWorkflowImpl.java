@@ -1,12 +1,10 @@
 package dev.refundfence.workflow;
 
-import static dev.refundfence.workflow.RefundSteps.callProviderOnce;
-import static dev.refundfence.workflow.RefundSteps.localStep;
-import static dev.refundfence.workflow.RefundSteps.nonLocalStep;
+import static java.util.Objects.requireNonNull;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
@@ -17,186 +15,125 @@ import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow;
-import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.RefundWorkflow.CancelResult;
-import io.temporal.failure.ApplicationFailure;
-import io.temporal.workflow.CancellationScope;
-import io.temporal.workflow.CompletablePromise;
-import io.temporal.workflow.ContinueAsNewOptions;
-import io.temporal.workflow.Promise;
-import io.temporal.workflow.TimerOptions;
+import dev.refundfence.workflow.contract.StoredRefundInput;
+import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
-import io.temporal.workflow.WorkflowInit;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Processes one refund: claim it (take the right to make one provider call), then send or reconcile (look it up at the provider), then
- * complete, reschedule, fail or go to manual review. {@link #processUntilClosed} is the main loop; {@code RefundPolicy} makes the decisions
- * and applies the time limits. The dispatcher, a loop in the application, wakes the workflow when the refund is due and the provider's rate
- * limit has room, and after any other change of the refund.
+ * Processes one refund: claim it, send or reconcile it, write the result, and sleep until there is more to do.
  *
- * <p>The steps are local activities in one workflow task. If the worker dies, Temporal runs them all again, but the database allows only
- * one call for each claim, so nothing is sent twice. The database row is the source of truth, so terminating, resetting, duplicating or
- * losing a run causes only a delay.
+ * <p>The database decides everything, and allows one provider call for each claim. So terminating, resetting or losing a run can delay a
+ * refund, but cannot pay it twice.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
-    // The dispatcher wakes only the refunds that are in the database. If a restore has lost the row, this timer makes
-    // the run claim again, find no refund, and end.
+    // A refund that is queued, held or in review has no due time, and waits for a signal. If a restore has lost its
+    // row,
+    // no signal comes, and this timer ends the run.
     private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
-    private final OperatorView view;
-    private final RunMessages messages;
-    private final Promise<String> workflowCancelRequest =
-            CancellationScope.current().getCancellationRequest();
+    private final RefundActivities database = ActivityStubs.databaseSteps();
+    private final RequestHandler requests = new RequestHandler();
+    private final CancellationHandler cancellation = new CancellationHandler(this::wake);
+    private final RunDisplay display = new RunDisplay();
+    // Whether the refund may have changed since the last claim.
+    private boolean woken;
 
-    /** Temporal calls this with the run's input before any update handler, so the handlers find the fields set. */
-    @WorkflowInit
-    public RefundWorkflowImpl(RefundRequest request) {
-        RefundRequest input = RunMessages.replaceIfUnreadable(request);
-        this.view = new OperatorView(input);
-        this.messages = new RunMessages(input, view);
+    @Override
+    public RefundResult run(RefundRequest request) {
+        return cancellation.runUninterrupted(() -> process(requests.acceptInput(request)));
     }
 
-    private RefundResult processUntilClosed(RefundKey key) {
+    private RefundResult process(RefundKey key) {
         while (true) {
-            continueAsNewIfLong(key);
-            ClaimAnswer claim = claim(key);
-            RefundStatus refund = claim.refund();
-            if (refund != null && claim.fence() != null) {
-                refund = callProviderAndWriteResult(claim.fence(), Objects.requireNonNull(claim.permits()), refund);
+            woken = false;
+            cancellation.cancelRefundIfRequested(key);
+
+            ClaimAnswer claim = database.claim(key, Workflow.randomUUID());
+            RefundStatus refund = RunFailures.requireFound(key, claim);
+            if (claim.fence() != null) {
+                Verdict verdict = sendOrReconcile(claim.fence(), requireNonNull(claim.permits()), refund);
+                refund = writeResult(claim.fence(), verdict, refund);
             }
-            if (refund != null && !refund.state().isClosed()) {
-                waitToBeWoken(refund);
-            } else if (messages.awaitHandlersAndCheckNotWoken()) {
-                if (refund == null) {
-                    throw RunFailures.notFound(key);
-                }
-                return view.showEnd(key, refund);
+
+            Workflow.await(Workflow::isEveryHandlerFinished);
+            if (refund.state().isClosed() && !woken && !cancellation.isPending()) {
+                display.showClosed(key, refund);
+                return ClientResults.toResult(key, refund, requests.rejectionMessage(), claim.deskUrl());
             }
+            sleepUntilDueOrWoken(key, refund, claim.deskUrl());
+            continueAsNewIfHistoryIsLong(key, refund);
         }
     }
 
-    private ClaimAnswer claim(RefundKey key) {
-        // Temporal delivers the response to an update when the workflow task ends. A regular activity ends that task,
-        // so that a waiting caller gets its response before the provider is called.
-        RefundActivities steps = messages.resetForClaimAndTellIfCallerWaits()
-                ? nonLocalStep("claim, after answering the caller")
-                : localStep("claim");
-        ClaimAnswer claim = steps.claim(key, Workflow.randomUUID());
-        view.linkToDesk(claim.deskUrl());
-        return claim;
+    private Verdict sendOrReconcile(Fence fence, Permits permits, RefundStatus refund) {
+        // Right after a claim, dueIn is the rest of that claim's lease.
+        RefundActivities provider =
+                ActivityStubs.providerCall(display.showCall(refund), requireNonNull(refund.dueIn()));
+        try {
+            return refund.nextAction() == NextAction.SEND
+                    ? provider.send(fence, permits).verdict()
+                    : provider.reconcile(fence, permits).verdict();
+        } catch (ActivityFailure outcomeUnknown) {
+            // Unknown is not failed. The database knows whether the call began, and schedules a lookup if it did.
+            return Verdict.RESCHEDULE;
+        }
     }
 
-    private RefundStatus callProviderAndWriteResult(Fence fence, Permits permits, RefundStatus refund) {
-        boolean send = refund.nextAction() == NextAction.SEND;
-        // Right after a claim, dueIn is the time until that claim expires.
-        Duration lease = Objects.requireNonNullElse(refund.dueIn(), Duration.ZERO);
-        CallReport report = callProviderOnce(
-                view.showCall(refund),
-                lease,
-                steps -> send ? steps.send(fence, permits) : steps.reconcile(fence, permits));
-        RefundActivities steps = localStep(view.showOutcome(report));
-        WriteAnswer written = switch (report.verdict()) {
-            case COMPLETE -> steps.complete(fence);
-            case RESCHEDULE -> steps.reschedule(fence);
-            case FAIL -> steps.fail(fence);
-            case MANUAL_REVIEW -> steps.manualReview(fence);
+    private RefundStatus writeResult(Fence fence, Verdict verdict, RefundStatus claimed) {
+        WriteAnswer written = switch (verdict) {
+            case COMPLETE -> database.complete(fence);
+            case RESCHEDULE -> database.reschedule(fence);
+            case FAIL -> database.fail(fence);
+            case PAID_ANOTHER_WAY -> database.closeAsPaidAnotherWay(fence);
+            case MANUAL_REVIEW -> database.manualReview(fence);
             case SUPERSEDED -> WriteAnswer.SUPERSEDED;
         };
-        view.showDecision(written);
+        if (written.newVerdict() != null) {
+            // The evidence has changed since the call, for example by a webhook, so nothing was written.
+            return writeResult(fence, written.newVerdict(), claimed);
+        }
         if (written.refund() == null) {
-            // A newer claim has replaced ours, and the refund's state is unknown here. Claim again at once to learn it.
-            messages.wake();
-            return refund;
+            // A newer claim has replaced ours. The next claim tells what has become of the refund.
+            woken = true;
+            return claimed;
         }
         return written.refund();
     }
 
-    private void waitToBeWoken(RefundStatus refund) {
-        if (messages.isWoken()) {
-            return;
+    private void sleepUntilDueOrWoken(RefundKey key, RefundStatus refund, @Nullable String deskUrl) {
+        Duration wait = Objects.requireNonNullElse(refund.dueIn(), RECHECK_INTERVAL);
+        if (!woken && !wait.isZero()) {
+            String summary = display.showWait(key, refund, deskUrl, cancellation.isPending());
+            Timers.sleepUnless(() -> woken, wait, summary);
         }
-        // Each wait has a timer of its own, which Temporal's timeline draws as a bar with this label.
-        TimerOptions label =
-                TimerOptions.newBuilder().setSummary(view.showWait(refund)).build();
-        CancellationScope wait = Workflow.newCancellationScope(() -> {
-            Promise<Void> recheckTimer = Workflow.newTimer(RECHECK_INTERVAL, label);
-            // Also stop waiting if the history is long. Refused updates wake nothing, but they add events, and the
-            // server limits the updates of one run.
-            Workflow.await(() -> messages.isWoken() || recheckTimer.isCompleted() || isHistoryLong());
-        });
-        wait.run();
-        wait.cancel();
     }
 
-    @Override
-    public RefundResult run(RefundRequest request) {
-        // Ignore Temporal's cancellation of the workflow, and only show it: any user of the namespace can request it,
-        // without the caller's signature.
-        workflowCancelRequest.thenApply(reason -> {
-            view.showWorkflowCancelRefused();
-            return reason;
-        });
-        CompletablePromise<RefundResult> result = Workflow.newPromise();
-        Workflow.newDetachedCancellationScope(() -> {
-                    result.complete(acceptAndProcess());
-                    awaitHandlersAndReplaceIfCancelled();
-                })
-                .run();
-        return result.get();
-    }
-
-    private RefundResult acceptAndProcess() {
-        try {
-            return processUntilClosed(messages.acceptRunInput());
-        } catch (ApplicationFailure noRefund) {
-            view.showFailure(noRefund.getType());
-            awaitHandlersAndReplaceIfCancelled();
-            throw noRefund;
+    private void continueAsNewIfHistoryIsLong(RefundKey key, RefundStatus refund) {
+        if (Workflow.getInfo().isContinueAsNewSuggested()) {
+            Workflow.await(Workflow::isEveryHandlerFinished);
+            if (!cancellation.isRequested()) {
+                Workflow.continueAsNew(StoredRefundInput.of(key, refund.amount(), refund.paymentId()));
+            }
         }
     }
 
     @Override
     public AcceptResult accept(RefundRequest request) {
-        return ClientResults.toClient(messages.accept(RunMessages.replaceIfUnreadable(request)));
-    }
-
-    @Override
-    public CancelResult cancel(@Nullable String signature, @Nullable String operationKey) {
-        return ClientResults.toClient(messages.cancel(signature, operationKey));
+        AcceptResult result = requests.acceptUpdate(request);
+        wake();
+        return result;
     }
 
     @Override
     public void wake() {
-        messages.wake();
+        woken = true;
     }
 
     @Override
     public RefundView status() {
-        return view.current();
-    }
-
-    private void continueAsNewIfLong(RefundKey key) {
-        if (isHistoryLong()) {
-            awaitHandlersAndReplaceIfCancelled();
-            ContinueAsNewOptions options =
-                    ContinueAsNewOptions.newBuilder().setMemo(view.memo()).build();
-            Workflow.continueAsNew(options, view.inputOfNextRun(key));
-        }
-    }
-
-    private static boolean isHistoryLong() {
-        return Workflow.getInfo().isContinueAsNewSuggested();
-    }
-
-    private void awaitHandlersAndReplaceIfCancelled() {
-        Workflow.await(Workflow::isEveryHandlerFinished);
-        if (workflowCancelRequest.isCompleted()) {
-            // After a cancel request the SDK closes a run as "Canceled", whatever it returns. That would look like a
-            // cancelled refund, so terminate this run and start another.
-            nonLocalStep("cancel refused: go on in a new run").replaceCancelledRun();
-        }
+        return display.status();
     }
 }

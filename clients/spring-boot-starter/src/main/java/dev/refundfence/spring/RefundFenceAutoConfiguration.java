@@ -138,9 +138,11 @@ public final class RefundFenceAutoConfiguration {
                     .build();
             return new TemporalRefundClient(
                     WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options),
+                    URI.create(requireSetting(settings.url(), "url")),
                     requireSetting(settings.caller(), "caller"),
                     requireSetting(settings.secret(), "secret"),
-                    settings.timeout());
+                    settings.timeout(),
+                    HttpClient.newHttpClient());
         }
     }
 

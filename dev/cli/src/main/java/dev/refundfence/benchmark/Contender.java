@@ -71,6 +71,7 @@ final class Contender {
         environment.put("REFUNDS_DB_USER", schema.migrationUser());
         environment.put("REFUNDS_DB_PASSWORD", schema.migrationPassword());
         environment.put("REFUNDS_CALLERS_SHOP_SECRETS_0", servers.secret);
+        environment.put("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace");
         int port = Ports.reserveFree();
         int healthPort = design == Design.PRODUCT ? Ports.reserveFree() : port;
         environment.put("SERVER_PORT", "" + port);

@@ -1,5 +1,6 @@
 package dev.refundfence.demo;
 
+import java.util.Objects;
 import static dev.refundfence.fake.FakeProvider.Fault.BAD_GATEWAY;
 import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
 import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
@@ -99,12 +100,12 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         Map<List<Object>, Long> timesSeen = new HashMap<>();
         List<RefundRequest> requests = new ArrayList<>();
         for (RefundRequest request : examples) {
-            long earlier = timesSeen.merge(List.of(request.paymentId(), request.amountMinor()), 1L, Long::sum) - 1;
+            long earlier = timesSeen.merge(List.of(request.paymentId(), Objects.requireNonNull(request.amountMinor())), 1L, Long::sum) - 1;
             requests.add(RefundRequest.of(
                     request.caller(),
                     request.operationKey(),
                     request.paymentId(),
-                    request.amountMinor() - earlier,
+                    Objects.requireNonNull(request.amountMinor()) - earlier,
                     "EUR"));
         }
         return requests;

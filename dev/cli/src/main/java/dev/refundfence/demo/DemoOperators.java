@@ -1,5 +1,6 @@
 package dev.refundfence.demo;
 
+import java.util.Objects;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
@@ -68,7 +69,7 @@ final class DemoOperators {
         Map<String, Object> resolution = Map.of(
                 "resolution", "confirm_succeeded",
                 "provider_refund_id", refundId,
-                "moved_minor", request.amountMinor(),
+                "moved_minor", Objects.requireNonNull(request.amountMinor()),
                 "evidence", "the ledger's statement",
                 "reason", "the full amount was paid; only the answer was wrong");
         openReviews().stream()

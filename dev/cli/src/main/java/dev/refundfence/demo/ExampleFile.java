@@ -58,8 +58,7 @@ final class ExampleFile {
                         line.text("payment_id"),
                         line.minorUnits("amount_minor"),
                         line.text("currency"),
-                        line.text("reason"),
-                        null))
+                        line.text("reason"), null, null, null, null, null, null))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.refund.CallReport.Verdict;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.core.Caller;
@@ -115,7 +116,7 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
         boolean kept = stored == FencedCalls.StoreOutcome.LATE;
         out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
-        WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence);
+        WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
         boolean refused = written.result() == WriteAnswer.Result.SUPERSEDED;
         out.printf(
                 "  A writes its result as attempt %s: %s.%n",

@@ -1,5 +1,7 @@
 package dev.refundfence.demo;
 
+import java.net.URI;
+import java.util.Objects;
 import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
@@ -41,7 +43,7 @@ final class RefundSubmitter implements AutoCloseable {
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
             accepted.forEach(request -> asked.merge(
-                    request.paymentId(), RefundTotal.ZERO.plusRefund(request.amountMinor()), RefundTotal::plus));
+                    request.paymentId(), RefundTotal.ZERO.plusRefund(Objects.requireNonNull(request.amountMinor())), RefundTotal::plus));
             return asked;
         }
 
@@ -63,6 +65,7 @@ final class RefundSubmitter implements AutoCloseable {
         // The stack's Temporal server has only the default namespace.
         client = new TemporalRefundClient(
                 WorkflowClient.newInstance(stubs),
+URI.create(stack.applicationUrl()),
                 stack.caller().caller(),
                 stack.caller().secret());
     }
@@ -118,7 +121,7 @@ final class RefundSubmitter implements AutoCloseable {
                         "the action half way through the requests failed", halfWayTask.exceptionNow());
             }
             try {
-                Money amount = new Money(request.amountMinor(), request.currency());
+                Money amount = new Money(Objects.requireNonNull(request.amountMinor()), request.currency());
                 return client.request(
                         new NewRefund(request.operationKey(), request.paymentId(), amount, request.reason(), Map.of()));
             } catch (IllegalArgumentException malformed) {

@@ -84,6 +84,7 @@ final class StackSettings {
                 Map.entry("REFUNDS_DB_PASSWORD", applicationSchema.password()),
                 Map.entry("TEMPORAL_ADDRESS", temporalAddress),
                 Map.entry("TEMPORAL_NAMESPACE", TemporalServer.NAMESPACE),
+                Map.entry("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace"),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_BASE_URL", "http://127.0.0.1:" + plan.port(StackPort.LEDGER)),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_SECRET", ledgerSecret),
                 Map.entry("REFUNDS_PROVIDERS_LEDGER_WEBHOOK_SECRETS_0", webhookSecret),

@@ -56,6 +56,14 @@ public final class Withdrawals {
         return withdrawLines(key, answer, next -> cancelAndAudit(next, operator, null, null));
     }
 
+    /** As {@link Cancellations#cancelFromWorkflow}. */
+    public CancelAnswer cancelFromWorkflow(RefundKey key) {
+        CancelAnswer answer = cancellations.cancelFromWorkflow(key);
+        return answer instanceof CancelAnswer.Cancelled
+                ? withdrawLines(key, answer, next -> cancelAndAudit(next, Cancellations.TEMPORAL_USER, null, null))
+                : answer;
+    }
+
     /**
      * Withdraws one checked line. {@link CancelAnswer.NotFound} if there is no such line, or if it has no
      * {@linkplain LineResult#hasOwnKey key of its own}, because cancelling that key would stop somebody else's refund.

@@ -28,11 +28,17 @@ public record WorkerSteps(ProviderCall call, FencedWrites writes) {
         }
     }
 
-    /** Decides from the stored evidence, and writes that under the fence. Idempotent. */
+    // TEMPORARY-117: only so that the tests compile until they use the method below.
     public WriteAnswer writeDecision(Fence fence) {
+        call.storeResult(fence);
+        return writes.write(fence);
+    }
+
+    /** As {@link FencedWrites#write(Fence, Verdict)}. Idempotent. */
+    public WriteAnswer write(Fence fence, Verdict expected) {
         // Store the provider's reply first, in a transaction of its own. The change of the refund's state is rolled
         // back if another worker has taken the refund over, and the reply must be kept even then.
         call.storeResult(fence);
-        return writes.write(fence);
+        return writes.write(fence, expected);
     }
 }

@@ -70,7 +70,7 @@ public final class Admissions implements Claims.RateLimiter {
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
 
     // While no work is queued, each instance keeps this many seconds' worth of permits in memory, so that
-    // tryAdmitNewRefund needs no SQL.
+    // skipping the queue needs no SQL.
     private static final double LOCAL_RESERVE_SECONDS = 0.2;
 
     private static final Field<Boolean> PAYMENT_HAS_REFUNDED_MONEY = DSL.field(DSL.exists(DSL.selectOne()
@@ -143,7 +143,7 @@ public final class Admissions implements Claims.RateLimiter {
         final Account account;
         final WorkQueue.RoundRobin roundRobin = new WorkQueue.RoundRobin();
         final Set<String> subjectsInFlight = ConcurrentHashMap.newKeySet();
-        // How many more new refunds may skip the queue until the next round; zero or less if none may, as while other
+        // How many more refunds may skip the queue until the next round; zero or less if none may, as while other
         // work waits.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
         boolean newestLookUpsFirst;
@@ -502,14 +502,9 @@ public final class Admissions implements Claims.RateLimiter {
                     .fetch(row -> {
                         RefundJobsRecord job = row.into(REFUND_JOBS);
 
-                        int permits = switch (queue.lane()) {
-                            case NO_CALL -> 0;
-                            case LOOK_UP, POLL -> 1;
-                            case RESEND, SINGLE, BULK ->
-                                SendRules.expectedRequests(
-                                        provider.account.contract(), row.get(PAYMENT_HAS_REFUNDED_MONEY));
-                            case ADMITTED -> job.getPermits();
-                        };
+                        int permits = queue.lane() == Lane.ADMITTED
+                                ? job.getPermits()
+                                : expectedRequests(provider, queue.lane(), row.get(PAYMENT_HAS_REFUNDED_MONEY));
                         return new AdmittedRefund(
                                 job.getId(),
                                 Jobs.request(job),
@@ -585,19 +580,34 @@ public final class Admissions implements Claims.RateLimiter {
      * @return the permits, which must be given back if the transaction does not commit; null if the refund must queue
      */
     public @Nullable Permits tryAdmitNewRefund(RefundJobsRecord row, boolean hasEarlierRefunds) {
+        Permits permits = tryToTakePermits(row, Lane.SINGLE, hasEarlierRefunds);
+        if (permits != null) {
+            row.setLane(Lane.ADMITTED);
+            row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
+            row.setPermits(permits.count());
+        }
+        return permits;
+    }
+
+    @Override
+    public @Nullable Permits tryToSkipQueue(RefundJobsRecord refund, boolean paymentHasRefunds) {
+        return tryToTakePermits(refund, refund.getLane(), paymentHasRefunds);
+    }
+
+    private @Nullable Permits tryToTakePermits(RefundJobsRecord row, Lane lane, boolean paymentHasRefunds) {
         ProviderState provider = providers.get(row.getProvider());
         if (closed || provider == null || !provider.account.account().equals(row.getProviderAccount())) {
             return null;
         }
-        var permits = new Permits(
-                row.getProvider(), SendRules.expectedRequests(provider.account.contract(), hasEarlierRefunds));
-        if (provider.slotsToSkipQueue.getAndDecrement() <= 0 || !balances.tryToTake(permits)) {
-            return null;
+        var permits = new Permits(row.getProvider(), expectedRequests(provider, lane, paymentHasRefunds));
+        return provider.slotsToSkipQueue.getAndDecrement() > 0 && balances.tryToTake(permits) ? permits : null;
+    }
+
+    private static int expectedRequests(ProviderState provider, Lane lane, boolean paymentHasRefunds) {
+        if (lane.isSendLane()) {
+            return SendRules.expectedRequests(provider.account.contract(), paymentHasRefunds);
         }
-        row.setLane(Lane.ADMITTED);
-        row.setWakeAt(row.getCreatedAt().plus(admissionTimeout));
-        row.setPermits(permits.count());
-        return permits;
+        return lane == Lane.NO_CALL ? 0 : 1;
     }
 
     @Override

@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one write that ends a claim (one worker's exclusive right to act on a refund): locks the refund if the claim's {@link Fence} is still
- * current, evaluates all stored provider reports, and applies the decision. The fence is its only input, so any worker can run it. A
+ * current, evaluates all stored provider reports, and applies the decision. It needs nothing from the call, so any worker can run it. A
  * <em>look-up</em> asks the provider what became of a send; an <em>outflow</em> is our record of money that left a payment. Idempotent,
  * also after a {@link CommitUnknownException}. Thread-safe.
  */
@@ -76,16 +76,30 @@ public final class FencedWrites {
         this.contracts = contracts;
     }
 
-    /** Decides what happens next to the refund, writes that, and ends the claim. */
+    /**
+     * Decides what happens next to the refund. If that is the {@code expected} kind of decision, writes it and ends the claim. Otherwise
+     * writes nothing, and returns the new verdict.
+     */
+    public WriteAnswer write(Fence fence, Verdict expected) {
+        return write(fence, expected, FencedWrites::decide);
+    }
+
+    // TEMPORARY-117: only so that the tests compile until they use the method above.
     public WriteAnswer write(Fence fence) {
         return write(fence, FencedWrites::decide);
     }
 
-    /** Lets tests force a decision. */
+    // TEMPORARY-117
     WriteAnswer write(Fence fence, Policy policy) {
+        WriteAnswer answer = write(fence, preview(fence), policy);
+        return answer.newVerdict() == null ? answer : write(fence, answer.newVerdict(), policy);
+    }
+
+    /** Lets tests force a decision. */
+    WriteAnswer write(Fence fence, Verdict expected, Policy policy) {
         WriteAnswer answer;
         try {
-            answer = transactions.run(sql -> write(sql, fence, policy));
+            answer = transactions.run(sql -> write(sql, fence, expected, policy));
         } catch (DuplicateKeyException | OutflowOfAnotherRefundException taken) {
             if (taken instanceof DuplicateKeyException key && !key.violatesKey("uk_refund_jobs_provider_refund_id")) {
                 throw taken;
@@ -93,7 +107,7 @@ public final class FencedWrites {
             Decision review = new Decision.ManualReview(
                     ReviewReason.OUTCOME_UNKNOWN,
                     Decision.Explanation.because("the provider's refund belongs to another refund already"));
-            answer = transactions.run(sql -> write(sql, fence, (refund, contract) -> review));
+            answer = transactions.run(sql -> write(sql, fence, expected, (refund, contract) -> review));
         }
         transactions.report(new MetricEvent.ResultWriteRequested(answer));
         return answer;
@@ -104,10 +118,10 @@ public final class FencedWrites {
         private static final long serialVersionUID = 1L;
     }
 
-    private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Policy policy) {
+    private TransactionResult<WriteAnswer> write(DSLContext sql, Fence fence, Verdict expected, Policy policy) {
         ClaimedRefund claimed = ClaimedRefund.lock(sql, fence);
         if (claimed == null) {
-            return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
+            return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
         }
         LockedRefund refund = claimed.refund;
         ProviderContract contract = contract(refund);
@@ -116,11 +130,15 @@ public final class FencedWrites {
 
         Instant leaseUntil = refund.row.getLeaseUntil();
         if (!apply(claimed, decision, contract)) {
-            return TransactionResult.rollBack(answerForEndedClaim(sql, fence));
+            return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
+        }
+        // Compared only now, because applying a decision can still turn it into a review: see the caller.
+        if (decision.verdict() != expected) {
+            return TransactionResult.rollBack(WriteAnswer.verdictChanged(decision.verdict()));
         }
         PaymentReads.afterClaimEnded(refund.payment, leaseUntil, refund.state() == RefundState.SUCCEEDED);
 
-        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text()));
+        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text(), null));
     }
 
     /** What {@link #write} would do now. Changes nothing. */
@@ -397,7 +415,7 @@ public final class FencedWrites {
     }
 
     /** The answer for a claim that has ended: either its write was applied before, or another worker has taken the refund over. */
-    private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence) {
+    private static WriteAnswer answerForEndedClaim(DSLContext sql, Fence fence, Verdict expected) {
         TransitionCause endedAs = sql.select(REFUND_ATTEMPTS.ENDED_AS)
                 .from(REFUND_ATTEMPTS)
                 .where(REFUND_ATTEMPTS.JOB_ID.eq(fence.jobId()))
@@ -407,9 +425,19 @@ public final class FencedWrites {
         if (endedAs == null || endedAs == TransitionCause.TAKEN_OVER) {
             return WriteAnswer.SUPERSEDED;
         }
+        Verdict written = switch (endedAs) {
+            case COMPLETED -> Verdict.COMPLETE;
+            case FAILED -> Verdict.FAIL;
+            case DISPUTE_LOST -> Verdict.PAID_ANOTHER_WAY;
+            case REVIEW -> Verdict.MANUAL_REVIEW;
+            default -> Verdict.RESCHEDULE;
+        };
+        if (written != expected) {
+            return WriteAnswer.verdictChanged(written);
+        }
         return new WriteAnswer(
                 WriteAnswer.Result.ALREADY_APPLIED,
                 LockedRefund.lock(sql, fence.jobId()).status(),
-                endedAs.word());
+                endedAs.word(), null);
     }
 }

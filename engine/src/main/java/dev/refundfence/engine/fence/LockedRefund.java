@@ -1,5 +1,6 @@
 package dev.refundfence.engine.fence;
 
+import java.time.Duration;
 import static dev.refundfence.engine.schema.Tables.OBSERVATION_MATCHES;
 import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
@@ -44,6 +45,9 @@ import org.jspecify.annotations.Nullable;
  * through {@link Claims}, through {@link ClaimedRefund} for a worker, and through {@link UnclaimedRefund} for everybody else. Not thread-safe.
  */
 public final class LockedRefund {
+    /** How long after its due time the dispatcher leaves a refund to its workflow. After that the run may be lost, so it steps in. */
+    public static final Duration WORKFLOW_HEAD_START = Duration.ofSeconds(3);
+
     public final DSLContext sql;
     public final LockedPayment payment;
 
@@ -262,7 +266,7 @@ public final class LockedRefund {
     }
 
     /** The workflow will see this transaction's changes itself, so the dispatcher need not wake it for them. */
-    void markLockedByItsWorkflow() {
+    public void markLockedByItsWorkflow() {
         isLockedByItsWorkflow = true;
     }
 
@@ -278,10 +282,18 @@ public final class LockedRefund {
     void acknowledgeWakeUp() {
         markLockedByItsWorkflow();
         row.setPermits(isAdmitted() ? row.getPermits() : 0);
-        // If the refund is claimed, the claim may belong to an older workflow run that the reading run has replaced.
-        // Nothing tells the reading run if the older one closes the refund, so wake it when the claim's lease ends.
-        row.setWakeAt(row.getLeaseUntil());
+        row.setWakeAt(wakeAtForItsWorkflow());
         row.setLane(Lanes.forNextStep(this));
+    }
+
+    /** When the dispatcher must look after a refund whose workflow knows its present row; null for "when it is due". */
+    private @Nullable Instant wakeAtForItsWorkflow() {
+        Instant due = row.getNextRunAt();
+        if (currentFence() == null && due != null && due.isAfter(now())) {
+            // The workflow sets a timer, and claims the refund itself.
+            return due.plus(WORKFLOW_HEAD_START);
+        }
+        return row.getLeaseUntil();
     }
 
     /**
@@ -315,7 +327,7 @@ public final class LockedRefund {
                 row.setWakeAt(now());
             }
         } else if (currentFence() == null) {
-            row.setWakeAt(null);
+            row.setWakeAt(isLockedByItsWorkflow ? wakeAtForItsWorkflow() : null);
         }
     }
 

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Cancels refunds that cannot have been paid. Each method throws {@link RecoveryModeException} in recovery mode. Thread-safe. */
 public final class Cancellations {
+    /** The audit log's name for whoever cancels a workflow. Temporal does not tell a workflow who that was. */
+    public static final String TEMPORAL_USER = "Temporal user";
+
     private static final Duration RETRY_AFTER_WHILE_IN_REVIEW = Duration.ofSeconds(30);
     private final Transactions transactions;
 
@@ -76,6 +79,15 @@ public final class Cancellations {
      * tombstone.
      */
     public CancelAnswer cancelAsOperator(RefundKey key, String operator) {
+        return cancelAndAudit(key, operator, refund -> {});
+    }
+
+    /** Like {@link #cancelAsOperator}, for a user of Temporal who has cancelled the refund's workflow. */
+    public CancelAnswer cancelFromWorkflow(RefundKey key) {
+        return cancelAndAudit(key, TEMPORAL_USER, LockedRefund::markLockedByItsWorkflow);
+    }
+
+    private CancelAnswer cancelAndAudit(RefundKey key, String operator, Consumer<LockedRefund> prepare) {
         return transactions.run(sql -> {
             RecoveryMode.requireOff(sql);
             LockedRefund refund = LockedRefund.lock(sql, key);
@@ -86,6 +98,7 @@ public final class Cancellations {
                 OperatorActions.record(
                         sql, new Action(operator, Kind.CANCEL_REFUND, ActionTarget.refund(refund.row()), null, null));
             }
+            prepare.accept(refund);
             return cancel(refund, operator, null);
         });
     }

@@ -71,7 +71,8 @@ public final class RefundIntake {
     private final Map<String, Long> approvalAbove;
     private final AloneLimits aloneLimits;
     private final @Nullable Admissions admissions;
-    private final Consumer<ValidRefundRequest> startWorkflow;
+    // Null inside the refund's own workflow.
+    private final @Nullable Consumer<ValidRefundRequest> startWorkflow;
 
     /**
      * @param contracts the contract of a provider by its name; null for a provider that is not configured here
@@ -88,7 +89,7 @@ public final class RefundIntake {
             Map<String, Long> approvalAbove,
             AloneLimits aloneLimits,
             @Nullable Admissions admissions,
-            Consumer<ValidRefundRequest> startWorkflow) {
+            @Nullable Consumer<ValidRefundRequest> startWorkflow) {
         this.approvalAbove = Map.copyOf(approvalAbove);
         this.aloneLimits = aloneLimits;
         this.transactions = transactions;
@@ -100,7 +101,7 @@ public final class RefundIntake {
 
     /** A copy that starts no workflow, for a request that is accepted from within its own workflow. */
     public RefundIntake withoutWorkflowStart() {
-        return new RefundIntake(transactions, contracts, limits, approvalAbove, aloneLimits, admissions, request -> {});
+        return new RefundIntake(transactions, contracts, limits, approvalAbove, aloneLimits, admissions, null);
     }
 
     /** A copy in which every operator's request waits for an approval, for an operator who was told that it would. */
@@ -674,6 +675,11 @@ public final class RefundIntake {
     }
 
     private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
+        if (startWorkflow == null) {
+            // The workflow claims the refund next, and needs no signal for that.
+            row.setWakeAt(row.getCreatedAt().plus(LockedRefund.WORKFLOW_HEAD_START));
+            return;
+        }
         // Beside another open refund it queues, because only the dispatcher limits how many of one payment are in
         // progress.
         if (admissions == null || payment.getReservedMinor() > 0) {

@@ -1,8 +1,7 @@
 package dev.refundfence.refund;
 
 /**
- * What a provider call (a send or a look-up) returns to the workflow. The verdict picks the next activity, but only as a label for
- * Temporal's UI: all of them decide the refund's next state from the database.
+ * What a provider call (a send or a lookup) returns to the workflow. The verdict picks the activity that ends the claim.
  *
  * @param outcome the call's outcome as text, for operators
  */
@@ -16,6 +15,8 @@ public record CallReport(Verdict verdict, String outcome) {
         RESCHEDULE,
         /** Record that no money moved. */
         FAIL,
+        /** Record that a lost dispute has already paid the customer. */
+        PAID_ANOTHER_WAY,
         /** Let an operator decide. */
         MANUAL_REVIEW,
         /** Run no next activity: this worker's right to call the provider (its claim) has been replaced by a newer one. */

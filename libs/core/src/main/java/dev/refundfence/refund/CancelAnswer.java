@@ -21,7 +21,4 @@ public sealed interface CancelAnswer {
 
     /** An operator has named a key that no refund has. A caller gets {@link CancelledBeforeRequest} instead. */
     record NotFound() implements CancelAnswer {}
-
-    /** The request came through Temporal without a valid signature. */
-    record SignatureInvalid() implements CancelAnswer {}
 }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nextAction whether it is next sent or looked up; means nothing once it has ended
  * @param attempt how often workers have claimed it, each time for at most one provider call
- * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, and when it is closed
+ * @param dueIn how long until a worker may claim it, by the database's clock; zero when due; null in review, on hold, when it is closed, and
+ *     in the result of a claim that must wait for the dispatcher
  * @param waitsFor the cause of an open refund's wait, such as {@code held_approval} (docs/how-to/temporal-ui.md); null once it is closed
  * @param reason why it is pending, in review or failed; null if none
  * @param providerRefundId the provider's id; null while none is known
@@ -35,7 +36,7 @@ public record RefundStatus(
     /** The value of {@code waitsFor} while a due refund waits for its share of the provider's rate limit. */
     public static final String QUEUE = "queue";
 
-    /** A copy with a cause that the refund's own row does not record, such as a pause of its provider. */
+    /** A copy with a cause that the refund's own row does not record, such as a pause of its provider. It has no due time. */
     public RefundStatus waitingFor(String cause, @Nullable String why) {
         return new RefundStatus(
                 jobId,
@@ -45,7 +46,7 @@ public record RefundStatus(
                 state,
                 nextAction,
                 attempt,
-                dueIn,
+                null,
                 cause,
                 why,
                 providerRefundId,

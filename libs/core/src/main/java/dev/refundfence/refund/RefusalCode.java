@@ -13,8 +13,6 @@ public enum RefusalCode implements LowerCaseEnum {
     SIGNATURE_MISSING,
     /** The signature does not match this request under any of the caller's secrets. */
     SIGNATURE_INVALID,
-    /** The workflow was started without the update {@code accept}, on a Temporal server that may ignore the case of workflow ids. */
-    ACCEPT_MISSING,
     /** This caller has no such payment, or the provider shows no captured payment of this id and seller. */
     PAYMENT_UNKNOWN,
     /** The caller already uses this payment id for another payment, or the provider's payment is registered under another id or caller. */

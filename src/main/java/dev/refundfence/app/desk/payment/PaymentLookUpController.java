@@ -65,18 +65,9 @@ class PaymentLookUpController {
             seller = DeskRequests.typed(seller);
         }
 
-        PaymentRequest toRequest() {
-            return new PaymentRequest(
-                    caller,
-                    order.isEmpty() ? id : order,
-                    provider,
-                    null,
-                    id,
-                    seller.isEmpty() ? null : seller,
-                    null,
-                    null,
-                    null,
-                    null);
+        PaymentRequestValidator.ParseResult parse() {
+            var payment = new PaymentRequest(provider, null, id, seller.isEmpty() ? null : seller, null, null, null);
+            return PaymentRequestValidator.parse(caller, order.isEmpty() ? id : order, payment);
         }
     }
 
@@ -96,7 +87,7 @@ class PaymentLookUpController {
         if (!properties.callers().containsKey(form.caller()) || !registrations.canLookUp(form.provider())) {
             return showFormWithRefusal(form, Message.of(message("look_up.choose")), model);
         }
-        RegisterAnswer answer = switch (PaymentRequestValidator.parse(form.toRequest())) {
+        RegisterAnswer answer = switch (form.parse()) {
             case PaymentRequestValidator.Parsed(ValidPaymentRequest request) ->
                 registrations.lookUpAndRegister(request, user.name());
             case PaymentRequestValidator.Refused(RefusalCode code, String message) ->

@@ -168,8 +168,6 @@ class ReviewController {
                         busy.retryAfter());
             case CancelAnswer.NotFound unknown ->
                 throw new ProblemException(RequestProblem.NOT_FOUND, "there is no refund " + key);
-            case CancelAnswer.SignatureInvalid never ->
-                throw new IllegalStateException("the store checks no signatures");
         };
     }
 

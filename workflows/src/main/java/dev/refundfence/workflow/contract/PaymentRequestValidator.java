@@ -43,37 +43,34 @@ public final class PaymentRequestValidator {
     /**
      * Checks the ids, then the captured amount, then the earlier refunds, and returns the first error or the valid request. Never throws.
      */
-    public static ParseResult parse(PaymentRequest request) {
-        Refused error = checkIds(request);
+    public static ParseResult parse(String caller, String paymentId, PaymentRequest request) {
+        Refused error = checkIds(caller, paymentId, request);
         if (error == null) {
             error = checkCaptured(request);
         }
         if (error == null && request.earlierRefunds() != null) {
             error = checkEarlierRefunds(request.earlierRefunds());
         }
-        return error != null ? error : new Parsed(toValidRequest(request));
+        return error != null ? error : new Parsed(toValidRequest(caller, paymentId, request));
     }
 
-    /** Converts a validated registration back to its unsigned wire form. */
+    /** Converts a validated registration back to its wire form. */
     public static PaymentRequest toWireForm(ValidPaymentRequest request) {
         Money captured = request.captured();
         return new PaymentRequest(
-                request.caller().value(),
-                request.paymentId(),
                 request.providerRef().provider(),
                 request.providerRef().account(),
                 request.providerRef().providerPaymentId(),
                 request.providerRef().seller(),
                 captured == null ? null : captured.minor(),
                 captured == null ? null : captured.currency(),
-                request.earlierRefunds(),
-                null);
+                request.earlierRefunds().isEmpty() ? null : request.earlierRefunds());
     }
 
-    private static ValidPaymentRequest toValidRequest(PaymentRequest request) {
+    private static ValidPaymentRequest toValidRequest(String caller, String paymentId, PaymentRequest request) {
         return new ValidPaymentRequest(
-                new Caller(request.caller()),
-                request.paymentId(),
+                new Caller(caller),
+                paymentId,
                 new ValidPaymentRequest.ProviderRef(
                         request.provider(), request.providerAccount(), request.providerPaymentId(), request.seller()),
                 request.capturedMinor() == null || request.currency() == null
@@ -82,11 +79,11 @@ public final class PaymentRequestValidator {
                 Objects.requireNonNullElse(request.earlierRefunds(), List.of()));
     }
 
-    private static @Nullable Refused checkIds(PaymentRequest request) {
-        if (isMissing(request.caller()) || !Caller.isValid(request.caller())) {
+    private static @Nullable Refused checkIds(String caller, String paymentId, PaymentRequest request) {
+        if (isMissing(caller) || !Caller.isValid(caller)) {
             return bodyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
-        if (isMissing(request.paymentId()) || !PaymentIds.isValid(request.paymentId())) {
+        if (isMissing(paymentId) || !PaymentIds.isValid(paymentId)) {
             return bodyInvalid("payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
         if (isMissing(request.provider())

@@ -3,44 +3,35 @@ package dev.refundfence.workflow.contract;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
-import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.WriteAnswer;
 import io.temporal.activity.ActivityInterface;
 import io.temporal.activity.ActivityMethod;
-import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.UUID;
 
 /**
- * The steps of a refund, run as local activities. Temporal may run any of them twice or late, so each is idempotent, or does nothing unless
- * its {@link Fence} (a fencing token) belongs to the refund's newest claim.
+ * The steps of a refund. Temporal may run any of them twice or late, so each is idempotent, or does nothing unless its {@link Fence} (a
+ * fencing token) belongs to the refund's newest claim.
  *
- * <p>The steps complete, reschedule, fail and manualReview all run the same transaction, {@code FencedWrites.write}, which decides the
- * refund's next state from the provider's stored replies and webhooks. Their names only show the expected decision in Temporal's UI.
+ * <p>The last five end a claim. Each checks the stored evidence under the refund's lock, and writes only what its name says. If the evidence
+ * now calls for another of them, it writes nothing and returns that as {@link WriteAnswer#newVerdict}.
  */
 @ActivityInterface
 public interface RefundActivities {
 
-    /**
-     * Stores the refund request and reserves its amount, or returns what is already stored.
-     *
-     * @param isPlainStart whether the request came only as a run's input, without the update {@code accept}. It is then refused if
-     *     Temporal may ignore the case of workflow ids: see {@link WorkflowIds#forRefund}
-     */
+    /** Validates and stores the request and reserves its amount, or returns what is already stored. */
     @ActivityMethod(name = "accept")
-    AcceptAnswer accept(RefundRequest request, boolean isPlainStart);
+    AcceptAnswer accept(RefundRequest request);
 
-    /** Cancels a refund that its provider has not taken. The request has only its key and a signature. */
+    /** Cancels the refund if it cannot have been paid, and records that in the audit log. */
     @ActivityMethod(name = "cancel")
-    CancelAnswer cancel(RefundRequest keyOnlyRequest);
+    CancelResult cancel(RefundKey key);
 
-    /** After somebody has cancelled the workflow, which must not stop the refund: terminates the calling run and starts a new one. */
-    @ActivityMethod(name = "replaceCancelledRun")
-    void replaceCancelledRun();
+    /** After a cancellation that came too late: terminates the calling run, and starts a new one. Both say why. */
+    @ActivityMethod(name = "replaceRun")
+    void replaceRun(RefundKey key);
 
     /**
      * Takes the exclusive right to make one provider call for the refund, if a call is due and the provider's rate limit has room.
@@ -49,7 +40,10 @@ public interface RefundActivities {
     @ActivityMethod(name = "claim")
     ClaimAnswer claim(RefundKey key, UUID claimId);
 
-    /** Sends the refund to the provider, if the claim is still the newest and has made no call yet. */
+    /**
+     * Sends the refund to the provider, if the claim is still the newest and has made no call yet. It has no retries, but an operator's
+     * Reset or Unpause can still run it again, and then it sends nothing.
+     */
     @ActivityMethod(name = "send")
     CallReport send(Fence fence, Permits permits);
 
@@ -57,34 +51,34 @@ public interface RefundActivities {
     @ActivityMethod(name = "reconcile")
     CallReport reconcile(Fence fence, Permits permits);
 
-    /** Decides and stores the refund's next state. Called when the refund seems to be paid. */
+    /** Records the refund as paid. */
     @ActivityMethod(name = "complete")
     WriteAnswer complete(Fence fence);
 
-    /** Decides and stores the refund's next state. Called when it seems to need another send or look-up later. */
+    /** Schedules another send or lookup. */
     @ActivityMethod(name = "reschedule")
     WriteAnswer reschedule(Fence fence);
 
-    /** Decides and stores the refund's next state. Called when it seems to have failed, with no money moved. */
+    /** Records that no money moved and none will. */
     @ActivityMethod(name = "fail")
     WriteAnswer fail(Fence fence);
 
-    /** Decides and stores the refund's next state. Called when it seems to need an operator's decision. */
+    /** Records that a lost dispute has already paid the customer. */
+    @ActivityMethod(name = "closeAsPaidAnotherWay")
+    WriteAnswer closeAsPaidAnotherWay(Fence fence);
+
+    /** Hands the refund to an operator. */
     @ActivityMethod(name = "manualReview")
     WriteAnswer manualReview(Fence fence);
 
-    /** The time-outs of a provider call. */
-    final class CallLimits {
-
-        /**
-         * The time-out of a provider call's activity: the {@code lease} (the claim's duration, within which the call ends) plus time to
-         * store the reply, and at least a minute.
-         */
-        public static Duration startToClose(Duration lease) {
-            return Collections.max(List.of(Duration.ofSeconds(60), lease.plusSeconds(25)));
-        }
-
-        private CallLimits() {}
+    /** The result of {@link #cancel}. */
+    enum CancelResult {
+        /** Nothing was or will be paid. */
+        CANCELLED,
+        /** It cannot be decided now, for example in recovery mode or while another run has the claim. */
+        TRY_LATER,
+        /** The provider may have paid the refund, or it has ended in another way. */
+        TOO_LATE
     }
 
     /** The types of activity failures, which retry policies and operators see instead of class names. */

@@ -1,59 +1,67 @@
 package dev.refundfence.workflow.contract;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A caller's refund request as it crosses Temporal, not yet validated. The activity that accepts it validates it, so a malformed request
- * is refused and cannot block a run. Everything but {@code encryptedText} is readable in the Temporal UI.
+ * The input of {@link RefundWorkflow}, not yet validated (docs/reference/workflow.md). Create it with {@link #of}. Everything but
+ * {@code encryptedText} is readable in Temporal's UI, so put no personal data into it, or let {@link RequestSigner#sign} encrypt that.
  *
- * @param caller the caller's name; {@code a-z 0-9 -}, at most 64 characters
+ * @param caller the caller's name in Refund Fence's settings; {@code a-z 0-9 -}, at most 64 characters
  * @param operationKey the idempotency key, created when the refund was decided and stored before the first request
  * @param paymentId the caller's own id of the payment
- * @param amountMinor integer minor units, more than zero; zero with {@code all}
+ * @param amountMinor integer minor units, more than zero; null with {@code all}
  * @param currency upper-case ISO 4217 code, the payment's
  * @param reason the caller's free text; null if none
  * @param metadata the caller's labels; null means none
- * @param bulk whether the refund is one of many that can wait, so that single refunds overtake it
- * @param payment the payment, to be registered first; null if it is registered already. It has this request's caller and payment id, and no
- *     signature of its own
- * @param signature see {@link RequestSigner}; {@link TemporalRefundClient} adds it; null if unsigned
- * @param encryptedText reason, metadata and provider fields, encrypted so that Temporal's history does not show them; {@link TemporalRefundClient} sets it;
- *     null if there are none
- * @param all true to ask for all that is left of the payment; null means false
- * @param seenRefundableMinor the refundable balance that the caller believes the payment to have, in minor units. A new key with another
- *     balance is refused. Null for no such condition
+ * @param bulk true if the refund is one of many that can wait, so that single refunds overtake it; null means false
+ * @param payment the payment, to be registered first; null if it is registered already
+ * @param all true to request all that is left of the payment; null means false
+ * @param seenRefundableMinor the refundable balance that a person saw, in minor units. A new key with another balance is rejected. Null for
+ *     no such condition
  * @param providerFields fields for the payment's provider, by the provider's own names; null means none
+ * @param note only for readers of Temporal's UI, and not stored; null if none
+ * @param signature set by {@link RequestSigner#sign}, and never the secret itself; null if unsigned
+ * @param encryptedText reason, metadata and provider fields, as {@link RequestSigner#sign} has encrypted them; null if there are none
  */
-@JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record RefundRequest(
         String caller,
         String operationKey,
         String paymentId,
-        long amountMinor,
+        @Nullable Long amountMinor,
         String currency,
         @Nullable String reason,
         @Nullable Map<String, String> metadata,
-        boolean bulk,
+        @Nullable Boolean bulk,
         @Nullable PaymentRequest payment,
-        @Nullable String signature,
-        @Nullable String encryptedText,
         @Nullable Boolean all,
         @Nullable Long seenRefundableMinor,
-        @Nullable Map<String, Object> providerFields) {
+        @Nullable Map<String, Object> providerFields,
+        @Nullable String note,
+        @Nullable String signature,
+        @Nullable String encryptedText) {
 
-    /** Creates an unsigned request for a single refund of a registered payment. */
+    /** The fix for an input that is missing or has another shape. */
+    public static final String EXPECTED_INPUT =
+            "expected one JSON object with caller, operationKey, paymentId, amountMinor and currency";
+
+    /** Creates an unsigned request with any of the optional fields. */
     public RefundRequest(
             String caller,
             String operationKey,
             String paymentId,
-            long amountMinor,
+            @Nullable Long amountMinor,
             String currency,
             @Nullable String reason,
-            @Nullable Map<String, String> metadata) {
+            @Nullable Map<String, String> metadata,
+            @Nullable Boolean bulk,
+            @Nullable PaymentRequest payment,
+            @Nullable Boolean all,
+            @Nullable Long seenRefundableMinor,
+            @Nullable Map<String, Object> providerFields) {
         this(
                 caller,
                 operationKey,
@@ -62,17 +70,25 @@ public record RefundRequest(
                 currency,
                 reason,
                 metadata,
-                false,
-                null,
-                null,
-                null,
+                bulk,
+                payment,
+                all,
+                seenRefundableMinor,
+                providerFields,
                 null,
                 null,
                 null);
     }
 
-    /** A copy with this signature, or an unsigned copy if {@code signature} is null. */
-    public RefundRequest signed(@Nullable String signature) {
+    /** Creates an unsigned request for a registered payment. {@code amountMinor} is 3000 for 30.00 EUR. */
+    public static RefundRequest of(
+            String caller, String operationKey, String paymentId, long amountMinor, String currency) {
+        return new RefundRequest(
+                caller, operationKey, paymentId, amountMinor, currency, null, null, null, null, null, null, null);
+    }
+
+    /** A copy that registers {@code payment} first. */
+    public RefundRequest withPayment(PaymentRequest payment) {
         return new RefundRequest(
                 caller,
                 operationKey,
@@ -83,11 +99,37 @@ public record RefundRequest(
                 metadata,
                 bulk,
                 payment,
-                signature,
-                encryptedText,
                 all,
                 seenRefundableMinor,
-                providerFields);
+                providerFields,
+                note,
+                signature,
+                encryptedText);
+    }
+
+    /** Whether it only names a stored refund. A run with such an input waits for that refund, and requests no money. */
+    @JsonIgnore
+    public boolean isKeyOnly() {
+        return paymentId == null && amountMinor == null && currency == null && all == null;
+    }
+
+    RefundRequest withSignature(@Nullable String signature) {
+        return new RefundRequest(
+                caller,
+                operationKey,
+                paymentId,
+                amountMinor,
+                currency,
+                reason,
+                metadata,
+                bulk,
+                payment,
+                all,
+                seenRefundableMinor,
+                providerFields,
+                note,
+                signature,
+                encryptedText);
     }
 
     RefundRequest withText(
@@ -105,11 +147,12 @@ public record RefundRequest(
                 metadata,
                 bulk,
                 payment,
-                signature,
-                encryptedText,
                 all,
                 seenRefundableMinor,
-                providerFields);
+                providerFields,
+                note,
+                signature,
+                encryptedText);
     }
 
     boolean asksForAll() {
@@ -119,16 +162,5 @@ public record RefundRequest(
     /** Whether it has a field that may hold personal data. */
     boolean hasText() {
         return reason != null || (metadata != null && !metadata.isEmpty()) || providerFields != null;
-    }
-
-    /** Creates an unsigned request without reason or metadata. */
-    public static RefundRequest of(
-            String caller, String operationKey, String paymentId, long amountMinor, String currency) {
-        return new RefundRequest(caller, operationKey, paymentId, amountMinor, currency, null, null);
-    }
-
-    /** A request that has only the refund's key. It names a stored refund, and asks for no money. */
-    public static RefundRequest keyOnly(String caller, String operationKey) {
-        return of(caller, operationKey, "", 0, "");
     }
 }

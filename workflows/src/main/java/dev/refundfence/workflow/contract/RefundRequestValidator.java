@@ -47,10 +47,8 @@ public final class RefundRequestValidator {
         if (payment == null) {
             return new Parsed(toValidRequest(request, null));
         }
-        if (!request.caller().equals(payment.caller()) || !request.paymentId().equals(payment.paymentId())) {
-            return bodyInvalid("payment must have the caller and the payment_id of its refund");
-        }
-        PaymentRequestValidator.ParseResult parsed = PaymentRequestValidator.parse(payment);
+        PaymentRequestValidator.ParseResult parsed =
+                PaymentRequestValidator.parse(request.caller(), request.paymentId(), payment);
         return parsed instanceof PaymentRequestValidator.Refused wrong
                 ? new Refused(wrong.code(), "payment: " + wrong.message())
                 : new Parsed(toValidRequest(request, ((PaymentRequestValidator.Parsed) parsed).request()));
@@ -59,28 +57,20 @@ public final class RefundRequestValidator {
     /** Converts a validated request back to its unsigned wire form. */
     public static RefundRequest toWireForm(ValidRefundRequest request) {
         Extras extras = request.extras();
+        // Null leaves a field out of the JSON.
         return new RefundRequest(
                 request.key().caller().value(),
                 request.key().operationKey().value(),
                 request.paymentId(),
-                request.amount().minor(),
+                request.all() ? null : request.amount().minor(),
                 request.amount().currency(),
                 extras.reason(),
-                extras.metadata(),
-                extras.bulk(),
+                extras.metadata().isEmpty() ? null : extras.metadata(),
+                extras.bulk() ? true : null,
                 request.payment() == null ? null : PaymentRequestValidator.toWireForm(request.payment()),
-                null,
-                null,
-                // Null instead of false leaves the field out of the JSON.
                 request.all() ? true : null,
                 request.seenRefundableMinor(),
                 extras.providerFields().isEmpty() ? null : extras.providerFields());
-    }
-
-    /** The key of a request without payment, amount and currency; null for any other request, and for a malformed key. */
-    public static @Nullable RefundKey keyIfKeyOnly(RefundRequest request) {
-        boolean isKeyOnly = isEmpty(request.paymentId()) && request.amountMinor() == 0 && isEmpty(request.currency());
-        return isKeyOnly ? keyIfValid(request) : null;
     }
 
     /** The request's key; null if the caller's name or the operation key is malformed. */
@@ -88,30 +78,23 @@ public final class RefundRequestValidator {
         return checkKey(request) == null ? key(request) : null;
     }
 
-    private static boolean isEmpty(@Nullable String field) {
-        return field == null || field.isEmpty();
-    }
-
-    /** {@code 12.50 EUR of pay-1001}, or the key if the request has nothing else. Quotes no malformed field, which may hold any text. */
-    public static String describe(RefundRequest request) {
-        return parse(request) instanceof Parsed parsed
-                ? (request.asksForAll() ? "all that is left" : parsed.request().amount()) + " of " + request.paymentId()
-                : Objects.toString(keyIfKeyOnly(request), "a malformed request");
-    }
-
     private static ValidRefundRequest toValidRequest(RefundRequest request, @Nullable ValidPaymentRequest payment) {
         return new ValidRefundRequest(
                 key(request),
                 request.paymentId(),
-                new Money(request.amountMinor(), request.currency()),
+                new Money(amountOf(request), request.currency()),
                 new Extras(
                         request.reason(),
                         request.metadata() == null ? Map.of() : request.metadata(),
-                        request.bulk(),
+                        Boolean.TRUE.equals(request.bulk()),
                         providerFieldsOf(request)),
                 payment,
                 request.asksForAll(),
                 request.seenRefundableMinor());
+    }
+
+    private static long amountOf(RefundRequest request) {
+        return Objects.requireNonNullElse(request.amountMinor(), 0L);
     }
 
     private static RefundKey key(RefundRequest request) {
@@ -123,7 +106,7 @@ public final class RefundRequestValidator {
             return keyInvalid("caller must be 1 to 64 characters of a-z 0-9 -");
         }
         if (isMissing(request.operationKey())) {
-            return keyInvalid("operation_key is missing; check the spelling of each field's name");
+            return keyInvalid("operation_key is missing");
         }
         if (!OperationKey.isValid(request.operationKey())) {
             return keyInvalid("operation_key must be " + OperationKey.FORMAT_DESCRIPTION);
@@ -138,7 +121,11 @@ public final class RefundRequestValidator {
         if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
             return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
         }
-        if (request.asksForAll() && request.amountMinor() != 0) {
+        if (!request.asksForAll() && request.amountMinor() == null) {
+            return bodyInvalid(
+                    "amount_minor is missing; give minor units, such as 3000 for 30.00 EUR, or set all to true");
+        }
+        if (request.asksForAll() && amountOf(request) != 0) {
             return bodyInvalid("all: give either this or amount_minor, not both");
         }
         Long seen = request.seenRefundableMinor();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of the query {@code status}: the refund as its workflow last read it from the database.
  *
- * @param state the state; {@code unaccepted} until the request is stored or refused, {@code refused} if nothing was stored
+ * @param state the state; {@code unknown} until the run has read the refund
  * @param nextAction {@code send} or {@code reconcile} (look up at the provider); null once the refund has ended
  * @param attempt how often workers have claimed the refund for a provider call
  * @param waitsFor the cause of its wait, as in {@link RefundSearchAttributes#WAITS_FOR}; null unless the refund is open
@@ -22,12 +22,6 @@ public record RefundView(
         @Nullable String reason,
         @Nullable String providerRefundId) {
 
-    /** The state while the request is neither stored nor refused yet. */
-    public static final String UNACCEPTED = "unaccepted";
-
-    /** The state of a run that has failed, because it has no refund to process. */
-    public static final String REFUSED = "refused";
-
-    /** The state that a run shows at first if it was started for a refund that is already in the database. */
-    public static final String STORED = "stored";
+    /** The status of a run that has not read its refund yet, or that has failed. */
+    public static final RefundView NOT_READ_YET = new RefundView("unknown", null, 0, null, null, null);
 }

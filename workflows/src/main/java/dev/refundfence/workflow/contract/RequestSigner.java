@@ -4,14 +4,13 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import dev.refundfence.core.RefundKey;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
+import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -23,9 +22,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Signs requests that are sent through Temporal, with the caller's HTTP secret: HMAC-SHA256 in hex (docs/reference/signed-requests.md).
- * The signed text is the request's whole JSON, so a field that is added to a request is signed too. Make such a field nullable: null
- * fields are left out, so the signatures of older clients stay valid. Immutable and thread-safe.
+ * Signs refund requests for an installation that requires that, with the caller's secret: HMAC-SHA256 in hex (docs/reference/workflow.md).
+ * The signed text is the request's whole JSON without its null fields. Immutable and thread-safe.
  */
 public final class RequestSigner {
 
@@ -33,7 +31,7 @@ public final class RequestSigner {
     private static final int TAG_BITS = 128;
     private static final SecureRandom RANDOM = new SecureRandom();
     // Writes canonical JSON as in RFC 8785, which callers in other languages can reproduce.
-    private static final ObjectMapper JSON = RefundDataConverter.mapper()
+    private static final ObjectMapper JSON = JacksonJsonPayloadConverter.newDefaultObjectMapper()
             .setDefaultPropertyInclusion(JsonInclude.Include.NON_NULL)
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .configure(JsonWriteFeature.WRITE_HEX_UPPER_CASE.mappedFeature(), false);
@@ -50,47 +48,21 @@ public final class RequestSigner {
         this.secret = SigningSecret.of(secret);
     }
 
-    /** The signature for a refund request. {@code request} has its reason, metadata and provider fields in plain text. */
-    public String signRefund(RefundRequest request) {
-        return sign("refund", jsonWithoutSignature(request));
+    /** Whether this secret made the request's signature. {@code request} has its reason, metadata and provider fields in plain text. */
+    public boolean hasSigned(RefundRequest request) {
+        return MessageDigest.isEqual(
+                signatureOf(request).getBytes(StandardCharsets.UTF_8),
+                String.valueOf(request.signature()).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The signature for a request to register a payment. */
-    public String signPayment(PaymentRequest request) {
-        return sign("payment", jsonWithoutSignature(request));
-    }
-
-    /** The signature for a request to cancel this refund. */
-    public String signCancel(RefundKey refund) {
-        return sign("cancel", refund.caller().value(), refund.operationKey().value());
-    }
-
-    /**
-     * Signs a status request. Its nonce makes the signature unique, so an answer to an earlier request cannot be passed off as this one's.
-     */
-    public String signStatus(StatusRequest request) {
-        return sign("status", jsonWithoutSignature(request));
-    }
-
-    /** Signs a request for a page of outcomes. */
-    public String signOutcomes(OutcomesRequest request) {
-        return sign("outcomes", jsonWithoutSignature(request));
-    }
-
-    /** The signed answer to the request with that signature: a MAC, a colon, and the JSON of a page of outcomes. */
-    public String signAnswer(String document, String signature) {
-        return sign("answer", signature, document) + ":" + document;
-    }
-
-    /** The JSON in the result of {@link #signAnswer}. The MAC is not verified. */
-    static String jsonOfSignedAnswer(String signedAnswer) {
-        return signedAnswer.substring(signedAnswer.indexOf(':') + 1);
+    private String signatureOf(RefundRequest request) {
+        return hmac("refund", json(JSON.convertValue(request.withSignature(null), Map.class)));
     }
 
     /** The request as it is to be sent: signed, and with reason, metadata and provider fields encrypted, so that Temporal's history does not show them. */
-    public RefundRequest signAndEncrypt(RefundRequest request) {
-        String signature = signRefund(request);
-        RefundRequest signed = request.signed(signature);
+    public RefundRequest sign(RefundRequest request) {
+        String signature = signatureOf(request);
+        RefundRequest signed = request.withSignature(signature);
         return signed.hasText()
                 ? signed.withText(
                         null,
@@ -115,7 +87,7 @@ public final class RequestSigner {
     }
 
     /** Empty if the text is damaged, or was not encrypted with this secret for the request with that signature. */
-    Optional<String> decrypt(String encrypted, String signature) {
+    private Optional<String> decrypt(String encrypted, String signature) {
         try {
             byte[] both = Base64.getDecoder().decode(encrypted);
             if (both.length < NONCE_BYTES + TAG_BITS / Byte.SIZE) {
@@ -130,7 +102,7 @@ public final class RequestSigner {
     }
 
     /** Encrypts a text for the request with that signature: AES-256-GCM, written as base64 of nonce and ciphertext. */
-    public String encrypt(String text, String signature) {
+    private String encrypt(String text, String signature) {
         byte[] nonce = new byte[NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         try {
@@ -151,15 +123,9 @@ public final class RequestSigner {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(
                 mode,
-                new SecretKeySpec(HexFormat.of().parseHex(sign("text", signature)), "AES"),
+                new SecretKeySpec(HexFormat.of().parseHex(hmac("text", signature)), "AES"),
                 new GCMParameterSpec(TAG_BITS, nonce, 0, NONCE_BYTES));
         return cipher;
-    }
-
-    private static String jsonWithoutSignature(Record request) {
-        Map<?, ?> fields = JSON.convertValue(request, Map.class);
-        fields.remove("signature");
-        return json(fields);
     }
 
     private static String json(Object value) {
@@ -170,9 +136,9 @@ public final class RequestSigner {
         }
     }
 
-    // Joining with line feeds is unambiguous, because neither JSON nor a valid key contains one. The fixed first line
+    // Joining with line feeds is unambiguous, because the JSON contains none. The fixed first line
     // keeps this signature from being valid for an HTTP request, which uses the same secret.
-    private String sign(String... fields) {
+    private String hmac(String... fields) {
         String text = "refund-fence request v1\n" + String.join("\n", fields);
         return HexFormat.of().formatHex(secret.sign(text));
     }

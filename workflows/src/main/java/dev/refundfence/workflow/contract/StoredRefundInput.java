@@ -1,29 +1,21 @@
 package dev.refundfence.workflow.contract;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The input of a run for a refund that is already stored. The run reads it as a {@link RefundRequest#keyOnly}, so it cannot ask for money.
- * The other fields are for the person who opens the run in Temporal's UI.
- *
- * @param amount such as {@code 30.00 EUR}; null, like {@code ofPayment}, if the starter knows only the key
- * @param ofPayment the caller's own id of the payment
+ * The input of a run that Refund Fence starts for a stored refund. The run reads it as a {@link RefundRequest} with only a key, so it cannot
+ * request money. {@code note} is for the person who opens the run in Temporal's UI.
  */
-@JsonInclude(JsonInclude.Include.NON_NULL)
-public record StoredRefundInput(
-        String caller,
-        String operationKey,
-        @Nullable String amount,
-        @Nullable String ofPayment) {
+public record StoredRefundInput(String caller, String operationKey, String note) {
 
-    public static StoredRefundInput of(RefundKey key) {
-        return new StoredRefundInput(key.caller().value(), key.operationKey().value(), null, null);
+    /** The run may replace a terminated one, so its note says what Terminate does. */
+    public static StoredRefundInput of(RefundKey key, Money amount, String paymentId) {
+        return withNote(
+                key, amount + " of " + paymentId + ". Only Request Cancellation stops a refund; Terminate does not.");
     }
 
-    public static StoredRefundInput of(RefundKey key, Money amount, String paymentId) {
-        return new StoredRefundInput(key.caller().value(), key.operationKey().value(), amount.toString(), paymentId);
+    static StoredRefundInput withNote(RefundKey key, String note) {
+        return new StoredRefundInput(key.caller().value(), key.operationKey().value(), note);
     }
 }

@@ -2,6 +2,8 @@ package dev.refundfence.workflow.contract;
 
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
+import dev.refundfence.client.CredentialsRefusedException;
+import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
@@ -9,33 +11,33 @@ import dev.refundfence.client.OutcomePage;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
+import dev.refundfence.core.Caller;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.workflow.contract.OutcomesWorkflow.OutcomesRequest;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
-import dev.refundfence.workflow.contract.StatusWorkflow.StatusRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.common.converter.DefaultDataConverter;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RefundClient} through Temporal: a request starts the refund's workflow. It retries while Temporal is unavailable or busy, and
- * when a run closes during a request. It throws {@link NoAnswerException} after its time-out, or at once if Temporal refuses (unknown
- * namespace, no permission).
+ * A {@link RefundClient} that requests a refund by starting its workflow, with the update {@code accept}. Registration, status, outcomes and
+ * cancellation use the HTTP API, and start no workflow.
  *
- * <p><b>Results come from MySQL</b>, so they are available after Temporal has deleted a refund's runs. Each {@link #status} is a short run
- * of its own. Every request reaches the database, or joins an identical one of this client that is under way. So if a database restore has
- * lost a refund, repeating its request stores it again.
- *
- * <p><b>During a call to the provider</b>, a cancel or a repeated request for that refund may wait until the call ends.
+ * <p>A request is retried while Temporal is unavailable or busy. It throws {@link NoAnswerException} after its timeout, or at once if
+ * Temporal rejects the call (unknown namespace, no permission). Every request reaches the database, so if a restore has lost a refund,
+ * repeating its request stores it again.
  *
  * <p>Thread-safe. Uses the given client's connection and interceptors, but not its data converter, whose codec the refund workers lack.
  */
@@ -43,74 +45,108 @@ public final class TemporalRefundClient implements RefundClient {
 
     private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(1);
 
-    private final RefundRuns runs;
-    private final CallerRequests requests;
+    private final Caller caller;
+    private final RequestSigner signer;
+    private final AcceptUpdates updates;
+    private final RefundClient http;
     private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
-    /** Creates a client with a time-out of one minute for each call. */
-    public TemporalRefundClient(WorkflowClient client, String caller, String secret) {
-        this(client, caller, secret, DEFAULT_TIMEOUT);
+    /** Creates a client with a timeout of one minute for each call. */
+    public TemporalRefundClient(WorkflowClient temporal, URI address, String caller, String secret) {
+        this(temporal, address, caller, secret, DEFAULT_TIMEOUT, HttpClient.newHttpClient());
     }
 
     /**
      * Creates a client that signs every request.
      *
-     * @param client of the refund workers' namespace
-     * @param caller the caller's name in the service's settings
+     * @param temporal a client of the refund workers' namespace
+     * @param address the HTTP address of Refund Fence, such as {@code https://refunds.example}
+     * @param caller the caller's name in Refund Fence's settings
      * @param secret one of {@code refunds.callers.<caller>.secrets}; it is never sent
      * @param timeout for one call, retries included
-     * @throws IllegalArgumentException if the caller's name is malformed, or the secret has fewer than 32 bytes
+     * @throws IllegalArgumentException if the address or the caller's name is malformed, or the secret has fewer than 32 bytes
      */
-    public TemporalRefundClient(WorkflowClient client, String caller, String secret, Duration timeout) {
-        WorkflowClientOptions given = client.getOptions();
+    public TemporalRefundClient(
+            WorkflowClient temporal, URI address, String caller, String secret, Duration timeout, HttpClient http) {
+        WorkflowClientOptions given = temporal.getOptions();
         WorkflowClientOptions plainJson = WorkflowClientOptions.newBuilder()
                 .setNamespace(given.getNamespace())
                 .setIdentity(given.getIdentity())
                 .setInterceptors(given.getInterceptors())
                 .setDataConverter(DefaultDataConverter.STANDARD_INSTANCE)
                 .build();
-        this.runs = new RefundRuns(WorkflowClient.newInstance(client.getWorkflowServiceStubs(), plainJson), timeout);
-        this.requests = new CallerRequests(caller, secret);
-    }
-
-    @Override
-    public Registration register(NewPayment payment) {
-        return requests.register(payment, runs::register);
+        this.caller = new Caller(caller);
+        this.signer = new RequestSigner(secret);
+        this.updates =
+                new AcceptUpdates(WorkflowClient.newInstance(temporal.getWorkflowServiceStubs(), plainJson), timeout);
+        this.http = new HttpRefundClient(address, caller, secret, timeout, http);
     }
 
     @Override
     public Acceptance request(NewRefund refund) {
-        return requests.request(refund, this::acceptOrJoinIdentical);
+        AcceptResult result = acceptOrJoinIdentical(toRequest(refund));
+        String code = String.valueOf(result.code());
+        if (code.startsWith("signature_")) {
+            throw new CredentialsRefusedException(caller.value(), code);
+        }
+        return switch (result.answer()) {
+            case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
+            case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
+            case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
+                Acceptance.fromErrorCode(code, String.valueOf(result.message()));
+            default ->
+                throw new NoAnswerException(
+                        "the workers returned " + result.answer() + ", which this client is too old to know", null);
+        };
+    }
+
+    @Override
+    public Registration register(NewPayment payment) {
+        return http.register(payment);
     }
 
     @Override
     public Optional<Refund> status(String key) {
-        StatusRequest request = requests.statusRequest(key, UUID.randomUUID().toString());
-        return requests.parseStatus(runs.status(request, requests.key(key)), request);
+        return http.status(key);
     }
 
     @Override
     public OutcomePage outcomes(@Nullable String cursor) {
-        OutcomesRequest request =
-                requests.outcomesRequest(cursor, UUID.randomUUID().toString());
-        return requests.parseOutcomes(runs.outcomes(request), request);
-    }
-
-    /** Waits for the end of the refund's run, and starts one if it has none. */
-    @Override
-    public void awaitChange(String key, Duration waited, Duration atMost) {
-        runs.startIfMissingAndAwaitEnd(requests.key(key), atMost);
+        return http.outcomes(cursor);
     }
 
     @Override
     public Cancellation cancel(String key) {
-        return requests.cancel(key, runs::cancel);
+        return http.cancel(key);
+    }
+
+    private ValidRefundRequest toRequest(NewRefund refund) {
+        return new ValidRefundRequest(
+                new RefundKey(caller, new OperationKey(refund.key())),
+                refund.paymentId(),
+                refund.amount(),
+                new ValidRefundRequest.Extras(
+                        refund.reason(), refund.metadata(), refund.bulk(), refund.providerFields()),
+                refund.payment() == null ? null : toRequest(refund.payment()),
+                refund.all(),
+                refund.seenRefundableMinor());
+    }
+
+    private ValidPaymentRequest toRequest(NewPayment payment) {
+        return new ValidPaymentRequest(
+                caller,
+                payment.paymentId(),
+                new ValidPaymentRequest.ProviderRef(
+                        payment.provider(), payment.providerAccount(), payment.providerPaymentId(), payment.seller()),
+                payment.captured(),
+                payment.earlierRefunds());
     }
 
     // Temporal allows ten updates at a time for one run, so identical requests that overlap share one update.
-    private AcceptResult acceptOrJoinIdentical(RefundRequest refundRequest, ValidRefundRequest request) {
+    private AcceptResult acceptOrJoinIdentical(ValidRefundRequest request) {
+        RefundRequest signed = signer.sign(RefundRequestValidator.toWireForm(request));
         // The signature covers every field, so only identical requests have the same one.
-        String signature = Objects.requireNonNull(refundRequest.signature());
+        String signature = Objects.requireNonNull(signed.signature());
         var own = new CompletableFuture<AcceptResult>();
         CompletableFuture<AcceptResult> first = requestsInFlight.putIfAbsent(signature, own);
         if (first != null) {
@@ -121,7 +157,7 @@ public final class TemporalRefundClient implements RefundClient {
             }
         }
         try {
-            AcceptResult result = runs.accept(refundRequest, RefundStarts.options(request));
+            AcceptResult result = updates.send(signed, RefundStarts.options(request));
             requestsInFlight.remove(signature);
             own.complete(result);
             return result;

@@ -3,9 +3,7 @@ package dev.refundfence.workflow.contract;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
-import dev.refundfence.refund.ValidPaymentRequest;
 import java.util.Optional;
-import java.util.UUID;
 
 /** Converts between refund keys and workflow ids. */
 public final class WorkflowIds {
@@ -20,20 +18,15 @@ public final class WorkflowIds {
      * <p>Temporal on MySQL may take two ids that differ only in case for one. The refunds {@code aB1} and {@code Ab1} then take turns at
      * that id, because the dispatcher replaces a run that does not claim the due refund. So updates and results name their refund.
      *
-     * <p>A plain start of {@code aB1} would join the open run of {@code Ab1} and return its result, and no worker would hear of it. We
-     * cannot refuse that one start, so on such a server we refuse all plain starts that do reach us: no caller comes to rely on them.
+     * <p>A start of {@code aB1} can also join the open run of {@code Ab1} and return its result, so check the result's operation key.
      */
     public static String forRefund(RefundKey key) {
         return REFUND_PREFIX + key.caller() + "/" + key.operationKey();
     }
 
-    /** A new id for a registration's workflow. Its last part is random, so that every repeat reaches the database. */
-    public static String newForPayment(ValidPaymentRequest payment) {
-        return "payment/" + payment.caller() + "/" + payment.paymentId() + "/" + UUID.randomUUID();
-    }
-
-    static String forStatus(RefundKey key, String nonce) {
-        return "status/" + key.caller() + "/" + key.operationKey() + "/" + nonce;
+    /** As {@link #forRefund(RefundKey)}. Throws {@link IllegalArgumentException} if the caller's name or the operation key is malformed. */
+    public static String forRefund(String caller, String operationKey) {
+        return forRefund(new RefundKey(new Caller(caller), new OperationKey(operationKey)));
     }
 
     /** The refund of a workflow id; empty for any other id. */

@@ -25,13 +25,13 @@ public sealed interface Decision {
                 });
     }
 
-    /** The kind of decision, from which the workflow takes the name of its next step. */
+    /** The kind of decision, which names the activity that may write it. */
     default CallReport.Verdict verdict() {
         return switch (this) {
             case Complete c -> CallReport.Verdict.COMPLETE;
             case Reschedule r -> CallReport.Verdict.RESCHEDULE;
             case Fail f -> CallReport.Verdict.FAIL;
-            case PaidByChargeback p -> CallReport.Verdict.FAIL;
+            case PaidByChargeback p -> CallReport.Verdict.PAID_ANOTHER_WAY;
             case ManualReview r -> CallReport.Verdict.MANUAL_REVIEW;
         };
     }

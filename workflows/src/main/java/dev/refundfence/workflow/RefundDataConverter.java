@@ -1,0 +1,65 @@
+package dev.refundfence.workflow;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.workflow.contract.RefundRequest;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.common.converter.DataConverter;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.payload.context.SerializationContext;
+import java.lang.reflect.Type;
+
+/**
+ * The workers' data converter: plain JSON that is readable in the UI. Callers keep Temporal's default converter.
+ *
+ * <p>A caller's request is read strictly, by {@link RequestDecoder}. In our own payloads unknown properties are ignored, because records may
+ * change while a refund waits for weeks. Thread-safe.
+ */
+public final class RefundDataConverter extends DefaultDataConverter {
+
+    private RefundDataConverter() {
+        super(STANDARD_PAYLOAD_CONVERTERS);
+    }
+
+    /** A new converter, for the client options of workers. */
+    public static DataConverter create() {
+        return new RefundDataConverter().withPayloadConverterOverrides(new JacksonJsonPayloadConverter(mapper()));
+    }
+
+    @Override
+    public <T> T fromPayload(Payload payload, Class<T> valueClass, Type valueType) {
+        return valueClass == RefundRequest.class
+                ? valueClass.cast(RequestDecoder.decode(payload))
+                : super.fromPayload(payload, valueClass, valueType);
+    }
+
+    /** Returns this converter. The inherited method would return a plain copy, without {@link #fromPayload}. */
+    @Override
+    public DataConverter withContext(SerializationContext context) {
+        return this;
+    }
+
+    private static ObjectMapper mapper() {
+        ObjectMapper mapper = JacksonJsonPayloadConverter.newDefaultObjectMapper();
+        mapper.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        // Write a duration as PT5S instead of 5.000000000, because operators read it in the workflow's history.
+        mapper.disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS);
+        mapper.addMixIn(AcceptAnswer.class, TypedByName.class);
+        for (Class<?> permitted : AcceptAnswer.class.getPermittedSubclasses()) {
+            mapper.registerSubtypes(new NamedType(permitted, permitted.getSimpleName()));
+        }
+        return mapper;
+    }
+
+    /**
+     * Adds the property {@code type}, with the record's simple name, to the records of a sealed interface. It is a
+     * mix-in because the {@code refund} package must not depend on Jackson.
+     */
+    @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+    private interface TypedByName {}
+}

@@ -1,0 +1,112 @@
+package dev.refundfence.workflow;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.type.LogicalType;
+import com.google.protobuf.ByteString;
+import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.RefundRequest;
+import io.temporal.api.common.v1.Payload;
+import io.temporal.common.converter.EncodingKeys;
+import io.temporal.common.converter.JacksonJsonPayloadConverter;
+import io.temporal.failure.ApplicationFailure;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a caller's request, and fails its run or update with a message that names the field and the fix. With any other exception, Temporal
+ * would retry the workflow task forever, and the run would block its operation key.
+ *
+ * <p>No message quotes a value, because values may be personal data.
+ */
+final class RequestDecoder {
+    private static final String JSON_ENCODING = "json/plain";
+    private static final ObjectMapper STRICT = strictMapper();
+
+    private RequestDecoder() {}
+
+    static RefundRequest decode(Payload payload) {
+        String encoding = payload.getMetadataOrDefault(EncodingKeys.METADATA_ENCODING_KEY, ByteString.EMPTY)
+                .toStringUtf8();
+        if (!encoding.equals(JSON_ENCODING) && !encoding.equals("binary/null")) {
+            throw invalid(
+                    "input: its encoding is '" + OperatorText.oneLine(encoding) + "', and must be " + JSON_ENCODING
+                            + ". If your Temporal client has a payload codec, start this workflow with a client that has none");
+        }
+        try {
+            RefundRequest request = STRICT.readValue(payload.getData().toByteArray(), RefundRequest.class);
+            if (request == null) {
+                throw invalid("input: " + RefundRequest.EXPECTED_INPUT);
+            }
+            return request;
+        } catch (UnrecognizedPropertyException unknown) {
+            String known = unknown.getKnownPropertyIds().stream()
+                    .map(String::valueOf)
+                    .sorted()
+                    .collect(Collectors.joining(", "));
+            throw invalid(field(unknown) + ": unknown field. The fields are " + known);
+        } catch (MismatchedInputException wrongType) {
+            throw invalid(
+                    wrongType.getPath().isEmpty()
+                            ? "input: " + RefundRequest.EXPECTED_INPUT
+                            : field(wrongType) + ": expected " + describe(wrongType.getTargetType()));
+        } catch (JsonMappingException wrongValue) {
+            throw invalid(field(wrongValue) + ": malformed, out of range or given twice");
+        } catch (IOException notJson) {
+            throw invalid("input: not valid JSON, or a field is given twice; " + RefundRequest.EXPECTED_INPUT);
+        }
+    }
+
+    /** Such as {@code payment.earlierRefunds.0.amountMinor}. */
+    private static String field(JsonMappingException error) {
+        String path = error.getPath().stream()
+                .map(step -> step.getFieldName() == null ? String.valueOf(step.getIndex()) : step.getFieldName())
+                .collect(Collectors.joining("."));
+        return path.isEmpty() ? "input" : OperatorText.oneLine(path);
+    }
+
+    private static String describe(@Nullable Class<?> type) {
+        if (type == Long.class || type == long.class) {
+            return "a whole number without quotes, such as 3000 for 30.00 EUR";
+        }
+        if (type == Boolean.class || type == boolean.class) {
+            return "true or false";
+        }
+        if (type == String.class) {
+            return "a string";
+        }
+        if (type == Instant.class) {
+            return "a time such as 2026-05-28T20:26:40Z";
+        }
+        return type != null && List.class.isAssignableFrom(type) ? "an array" : "an object";
+    }
+
+    private static ApplicationFailure invalid(String message) {
+        return RunFailures.rejection(RefusalCode.BODY_INVALID.word(), message);
+    }
+
+    // By default, Jackson would read an amount of 12.5 as 12, and a key of 1.10 as a string.
+    private static ObjectMapper strictMapper() {
+        ObjectMapper mapper = JacksonJsonPayloadConverter.newDefaultObjectMapper()
+                .enable(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+        for (LogicalType type : List.of(LogicalType.Integer, LogicalType.Boolean, LogicalType.Textual)) {
+            for (CoercionInputShape shape : CoercionInputShape.values()) {
+                mapper.coercionConfigFor(type).setCoercion(shape, CoercionAction.Fail);
+            }
+        }
+        return mapper;
+    }
+}

@@ -1,0 +1,84 @@
+package dev.refundfence.workflow;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.workflow.Async;
+import io.temporal.workflow.Promise;
+import io.temporal.workflow.Workflow;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the requests that reach a run: its input, and those of the update {@code accept}. */
+final class RequestHandler {
+    // An update-with-start delivers one request twice, as the input and as the update. Both share one activity.
+    private final Map<RefundRequest, Promise<AcceptAnswer>> inProgress = new HashMap<>();
+    private @Nullable String rejectionMessage;
+
+    /** Stores the run's input, unless that only names a stored refund. Throws one of {@link RunFailures} if the request is rejected. */
+    RefundKey acceptInput(@Nullable RefundRequest input) {
+        try {
+            return acceptOrThrow(requirePresent(input));
+        } catch (ApplicationFailure rejected) {
+            // An update that came with the input gets its response first.
+            Workflow.await(Workflow::isEveryHandlerFinished);
+            throw rejected;
+        }
+    }
+
+    private RefundKey acceptOrThrow(RefundRequest input) {
+        RefundKey key = RefundRequestValidator.keyIfValid(input);
+        if (key != null) {
+            RunFailures.requireRunOf(key);
+            if (input.isKeyOnly()) {
+                return key;
+            }
+        }
+        AcceptAnswer answer = accept(input);
+        AcceptResult result = ClientResults.toClient(answer);
+        if (!ClientResults.isStored(answer)) {
+            throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
+        }
+        rejectionMessage = result.message();
+        return requireNonNull(key);
+    }
+
+    AcceptResult acceptUpdate(@Nullable RefundRequest update) {
+        RefundRequest request = requirePresent(update);
+        RefundKey key = RefundRequestValidator.keyIfValid(request);
+        if (key != null) {
+            RunFailures.requireUpdateOf(key);
+        }
+        return ClientResults.toClient(accept(request));
+    }
+
+    /** Why the input was stored as a failed refund, for example because it exceeds what is left; otherwise null. */
+    @Nullable
+    String rejectionMessage() {
+        return rejectionMessage;
+    }
+
+    private AcceptAnswer accept(RefundRequest request) {
+        Promise<AcceptAnswer> answer =
+                inProgress.computeIfAbsent(request, first -> Async.function(ActivityStubs.acceptStep()::accept, first));
+        try {
+            return answer.get();
+        } finally {
+            inProgress.remove(request, answer);
+        }
+    }
+
+    private static RefundRequest requirePresent(@Nullable RefundRequest request) {
+        if (request == null) {
+            throw RunFailures.rejection(RefusalCode.BODY_INVALID.word(), "input: " + RefundRequest.EXPECTED_INPUT);
+        }
+        return request;
+    }
+}

@@ -1,0 +1,96 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.RefundView;
+import io.temporal.common.SearchAttributeKey;
+import io.temporal.common.SearchAttributeUpdate;
+import io.temporal.workflow.Workflow;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Temporal's UI and the query {@code status} show of a run (docs/how-to/temporal-ui.md). The UI's first screen has the input, the
+ * result and the timeline, so the summaries of activities and timers say what was sent and what happens next.
+ */
+final class RunDisplay {
+    private RefundView status = RefundView.NOT_READ_YET;
+    private @Nullable RefundView statusInSearchAttributes;
+
+    RefundView status() {
+        return status;
+    }
+
+    /** Returns the summary of the provider call, such as {@code 12.50 EUR of order-1001 at stripe, attempt 1}. */
+    String showCall(RefundStatus claimed) {
+        String summary = "%s of %s at %s, attempt %s"
+                .formatted(claimed.amount(), claimed.paymentId(), claimed.provider(), claimed.attempt());
+        status = ClientResults.toView(claimed);
+        Workflow.setCurrentDetails((claimed.nextAction() == NextAction.SEND ? "Sending " : "Looking up ") + summary);
+        return summary;
+    }
+
+    /** Returns the summary of the timer, which says what happens next. */
+    String showWait(RefundKey key, RefundStatus refund, @Nullable String deskUrl, boolean cancelPending) {
+        String next = OperatorText.oneLine((cancelPending ? "Not cancelled yet, but tried again before any send. " : "")
+                + describeWait(refund, deskUrl));
+        status = ClientResults.toView(refund);
+        Workflow.setCurrentDetails(next + "\n\n[Open this refund at the desk](" + deskUrl + ")");
+        upsertSearchAttributes(key, refund);
+        return next;
+    }
+
+    void showClosed(RefundKey key, RefundStatus refund) {
+        status = ClientResults.toView(refund);
+        Workflow.setCurrentDetails("The refund has ended: " + refund.state().word());
+        upsertSearchAttributes(key, refund);
+    }
+
+    private static String describeWait(RefundStatus refund, @Nullable String deskUrl) {
+        Duration dueIn = refund.dueIn();
+        String action = refund.nextAction().word();
+        if (refund.state() == RefundState.MANUAL_REVIEW) {
+            return "Needs review (" + refund.reason() + "). Decide at " + deskUrl;
+        }
+        if (RefundStatus.QUEUE.equals(refund.waitsFor())) {
+            return "Queued: " + action + " when the rate limit for " + refund.provider() + " has room";
+        }
+        if (dueIn == null) {
+            return "Waiting (" + refund.waitsFor() + "): " + Objects.toString(refund.reason(), "see " + deskUrl);
+        }
+        Instant due =
+                Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(dueIn).truncatedTo(ChronoUnit.SECONDS);
+        if (refund.state() == RefundState.RUNNING) {
+            return "Next: reconcile at " + due + ", when an earlier run's claim expires";
+        }
+        return "Next: " + action + " at " + due + (refund.reason() == null ? "" : " (" + refund.reason() + ")");
+    }
+
+    private void upsertSearchAttributes(RefundKey key, RefundStatus refund) {
+        if (status.equals(statusInSearchAttributes)) {
+            return;
+        }
+        statusInSearchAttributes = status;
+        Workflow.upsertTypedSearchAttributes(
+                RefundSearchAttributes.STATE.valueSet(status.state()),
+                RefundSearchAttributes.ATTEMPT.valueSet(status.attempt()),
+                RefundSearchAttributes.CALLER.valueSet(key.caller().value()),
+                RefundSearchAttributes.PROVIDER.valueSet(refund.provider()),
+                RefundSearchAttributes.PAYMENT_ID.valueSet(refund.paymentId()),
+                RefundSearchAttributes.AMOUNT_MINOR.valueSet(refund.amount().minor()),
+                setOrUnset(RefundSearchAttributes.NEXT_ACTION, status.nextAction()),
+                setOrUnset(RefundSearchAttributes.WAITS_FOR, status.waitsFor()),
+                setOrUnset(RefundSearchAttributes.BATCH, refund.batchId()));
+    }
+
+    private static <T> SearchAttributeUpdate<T> setOrUnset(SearchAttributeKey<T> key, @Nullable T value) {
+        return value == null ? key.valueUnset() : key.valueSet(value);
+    }
+}
