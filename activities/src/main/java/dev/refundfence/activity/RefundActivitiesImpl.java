@@ -1,21 +1,20 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.engine.batch.Withdrawals;
-import dev.refundfence.engine.db.RecoveryModeException;
-import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.calls.WorkerSteps;
+import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.workflow.contract.RefundActivities;
 import dev.refundfence.workflow.contract.RefundRequest;

@@ -30,7 +30,8 @@ public final class RequestVerifier {
         if (request.signature() == null && request.encryptedText() == null) {
             return verifyUnsigned(request);
         }
-        if (request.encryptedText() == null && signersOf(request).stream().anyMatch(signer -> signer.hasSigned(request))) {
+        if (request.encryptedText() == null
+                && signersOf(request).stream().anyMatch(signer -> signer.hasSigned(request))) {
             return null;
         }
         return new Refused(
@@ -49,7 +50,8 @@ public final class RequestVerifier {
                 ? null
                 : new Refused(
                         RefusalCode.BODY_INVALID,
-                        "caller: " + request.caller() + " is not configured. Use one of the names under refunds.callers");
+                        "caller: " + request.caller()
+                                + " is not configured. Use one of the names under refunds.callers");
     }
 
     /** The request with reason, metadata and provider fields in plain text. Unchanged if none of the caller's secrets decrypts them. */

@@ -1,11 +1,9 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.engine.db.RecoveryModeException;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
 import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import io.temporal.activity.Activity;
-import io.temporal.failure.ApplicationErrorCategory;
 import io.temporal.failure.ApplicationFailure;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

@@ -1,17 +1,11 @@
 package dev.refundfence.activity;
 
-import dev.refundfence.core.RefundKey;
-import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.types.Requester;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.CancelAnswer;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Validates, authenticates and stores the refund requests that come through Temporal. Thread-safe. */
 public record WorkflowRequests(RequestVerifier verifier, RefundRequests requests) {

@@ -137,7 +137,7 @@ class RealCasesIT {
                         .getLastEvent()
                         .getWorkflowExecutionTerminatedEventAttributes()
                         .getReason())
-                .isEqualTo(RefundStarts.CANCEL_REFUSED_MESSAGE);
+                .isEqualTo(RefundStarts.TOO_LATE_TO_CANCEL);
     }
 
     @Test

@@ -43,7 +43,8 @@ class RefundClientsIT {
     class ThroughTemporal extends AtLedger {
         @Override
         RefundClient client(String secret) {
-            return new TemporalRefundClient(shop.temporal, CALLER, secret);
+            return new TemporalRefundClient(
+                    shop.temporal, URI.create(SharedStack.STACK.applicationUrl()), CALLER, secret);
         }
     }
 

@@ -168,6 +168,7 @@ final class IntakeFixture implements AutoCloseable {
                 // Lazy, so that only the beans of the intake are made.
                 "--spring.main.lazy-initialization=true",
                 "--spring.main.allow-bean-definition-overriding=true",
+                "--refunds.workflow-authentication=signature",
                 "--refunds.db.url=" + access.url(),
                 "--refunds.db.user=" + access.user(),
                 "--refunds.db.password=" + access.password(),

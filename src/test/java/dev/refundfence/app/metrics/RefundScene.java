@@ -10,6 +10,7 @@ import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.Providers;
@@ -120,7 +121,8 @@ public final class RefundScene {
                 new OutflowLookUps(transactions, Duration.ofSeconds(30)),
                 new EvidenceInbox(transactions),
                 new Providers(Map.of()));
-        return new Dispatcher(admissions, balances, outflows, client, new TaskWatch(System::nanoTime));
+        return new Dispatcher(
+                admissions, balances, outflows, new Withdrawals(transactions), client, new TaskWatch(System::nanoTime));
     }
 
     ClaimAnswer claim(long jobId) {

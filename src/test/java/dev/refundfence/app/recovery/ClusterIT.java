@@ -18,6 +18,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,11 @@ class ClusterIT {
         var caller = installation.stack.caller();
         clients = List.of(
                 installation.client,
-                new TemporalRefundClient(WorkflowClient.newInstance(stubs), caller.caller(), caller.secret()));
+                new TemporalRefundClient(
+                        WorkflowClient.newInstance(stubs),
+                        URI.create(installation.stack.applicationUrl()),
+                        caller.caller(),
+                        caller.secret()));
 
         var toDatabase = new Router(installation.router.port(), Duration.ZERO);
         var toTemporal = new Router(balancer.port(), Duration.ZERO);

@@ -22,6 +22,7 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class Shop implements AutoCloseable {
                         .setNamespace(stack.temporal().namespace())
                         .build());
         String secret = caller.equals(stack.caller().caller()) ? stack.caller().secret() : SharedStack.SECRET + caller;
-        refunds = new TemporalRefundClient(temporal, caller, secret);
+        refunds = new TemporalRefundClient(temporal, URI.create(stack.applicationUrl()), caller, secret);
     }
 
     public static Shop at(Stack stack, String caller) {

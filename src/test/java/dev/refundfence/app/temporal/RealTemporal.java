@@ -3,7 +3,7 @@ package dev.refundfence.app.temporal;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.refundfence.services.TemporalServer;
-import dev.refundfence.workflow.contract.RefundDataConverter;
+import dev.refundfence.workflow.RefundDataConverter;
 import io.temporal.api.taskqueue.v1.TaskQueue;
 import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueRequest;
 import io.temporal.api.workflowservice.v1.PollWorkflowTaskQueueResponse;

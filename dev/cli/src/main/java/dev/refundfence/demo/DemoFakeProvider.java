@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import java.util.Objects;
 import static dev.refundfence.fake.FakeProvider.Fault.BAD_GATEWAY;
 import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
 import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -100,7 +100,9 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
         Map<List<Object>, Long> timesSeen = new HashMap<>();
         List<RefundRequest> requests = new ArrayList<>();
         for (RefundRequest request : examples) {
-            long earlier = timesSeen.merge(List.of(request.paymentId(), Objects.requireNonNull(request.amountMinor())), 1L, Long::sum) - 1;
+            long earlier = timesSeen.merge(
+                            List.of(request.paymentId(), Objects.requireNonNull(request.amountMinor())), 1L, Long::sum)
+                    - 1;
             requests.add(RefundRequest.of(
                     request.caller(),
                     request.operationKey(),

@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import java.util.Objects;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
@@ -11,6 +10,7 @@ import dev.refundfence.workflow.contract.RefundRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;

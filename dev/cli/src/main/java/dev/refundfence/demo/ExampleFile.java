@@ -58,7 +58,13 @@ final class ExampleFile {
                         line.text("payment_id"),
                         line.minorUnits("amount_minor"),
                         line.text("currency"),
-                        line.text("reason"), null, null, null, null, null, null))
+                        line.text("reason"),
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null))
                 .toList();
     }
 

@@ -110,7 +110,13 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                         payment.paymentId(),
                         payment.capturedMinor(),
                         payment.currency(),
-                        "arrived damaged", null, null, null, null, null, null))
+                        "arrived damaged",
+                        null,
+                        null,
+                        null,
+                        null,
+                        null,
+                        null))
                 .toList();
         submit(requests, () -> {});
         DemoOperators operators = new DemoOperators(stack);

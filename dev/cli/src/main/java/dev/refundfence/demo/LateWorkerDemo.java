@@ -1,6 +1,5 @@
 package dev.refundfence.demo;
 
-import dev.refundfence.refund.CallReport.Verdict;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.core.Caller;
@@ -24,6 +23,7 @@ import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.ledger.LedgerProvider;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.ValidRefundRequest;
@@ -116,7 +116,8 @@ record LateWorkerDemo(Stack stack, DemoLedger ledger, ApplicationTables tables, 
                 calls.store(new CallResult(key, fence, NextAction.SEND, sent.outcome(), sent.reply()));
         boolean kept = stored == FencedCalls.StoreOutcome.LATE;
         out.printf("  A wakes, and stores its reply: %s.%n", kept ? "kept as evidence" : stored);
-        WriteAnswer written = new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
+        WriteAnswer written =
+                new FencedWrites(database, "A", any -> provider.contract()).write(fence, Verdict.RESCHEDULE);
         boolean refused = written.result() == WriteAnswer.Result.SUPERSEDED;
         out.printf(
                 "  A writes its result as attempt %s: %s.%n",

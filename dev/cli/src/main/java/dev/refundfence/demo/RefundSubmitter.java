@@ -1,7 +1,5 @@
 package dev.refundfence.demo;
 
-import java.net.URI;
-import java.util.Objects;
 import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
@@ -15,10 +13,12 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.PrintStream;
+import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,7 +43,9 @@ final class RefundSubmitter implements AutoCloseable {
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
             accepted.forEach(request -> asked.merge(
-                    request.paymentId(), RefundTotal.ZERO.plusRefund(Objects.requireNonNull(request.amountMinor())), RefundTotal::plus));
+                    request.paymentId(),
+                    RefundTotal.ZERO.plusRefund(Objects.requireNonNull(request.amountMinor())),
+                    RefundTotal::plus));
             return asked;
         }
 
@@ -65,7 +67,7 @@ final class RefundSubmitter implements AutoCloseable {
         // The stack's Temporal server has only the default namespace.
         client = new TemporalRefundClient(
                 WorkflowClient.newInstance(stubs),
-URI.create(stack.applicationUrl()),
+                URI.create(stack.applicationUrl()),
                 stack.caller().caller(),
                 stack.caller().secret());
     }

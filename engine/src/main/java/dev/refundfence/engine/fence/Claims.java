@@ -1,8 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import java.util.Optional;
-import dev.refundfence.refund.ValidRefundRequest;
-import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
 
 import dev.refundfence.core.NextAction;
@@ -10,6 +7,7 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.schema.tables.records.RefundJobsRecord;
 import dev.refundfence.engine.types.Lane;
 import dev.refundfence.engine.types.TransitionCause;
@@ -21,11 +19,13 @@ import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.Permits;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -122,7 +122,8 @@ public final class Claims {
         boolean changed = DataLossReview.startInsteadOfSend(refund) || Holds.setOrLift(refund);
         ClaimAnswer refusal = findRefusal(refund, claimId);
         if (refusal == null) {
-            if (admissions == null || (!admissions.isClosed() && (hasAdmission || tryToSkipQueue(refund, admissions)))) {
+            if (admissions == null
+                    || (!admissions.isClosed() && (hasAdmission || tryToSkipQueue(refund, admissions)))) {
                 return TransactionResult.commit(grant(refund, claimId));
             }
             RefundStatus status = refund.status();

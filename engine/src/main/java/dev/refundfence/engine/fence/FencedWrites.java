@@ -138,7 +138,8 @@ public final class FencedWrites {
         }
         PaymentReads.afterClaimEnded(refund.payment, leaseUntil, refund.state() == RefundState.SUCCEEDED);
 
-        return TransactionResult.commit(new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text(), null));
+        return TransactionResult.commit(
+                new WriteAnswer(WriteAnswer.Result.APPLIED, refund.status(), decision.text(), null));
     }
 
     /** What {@link #write} would do now. Changes nothing. */
@@ -438,6 +439,7 @@ public final class FencedWrites {
         return new WriteAnswer(
                 WriteAnswer.Result.ALREADY_APPLIED,
                 LockedRefund.lock(sql, fence.jobId()).status(),
-                endedAs.word(), null);
+                endedAs.word(),
+                null);
     }
 }

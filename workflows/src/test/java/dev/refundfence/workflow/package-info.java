@@ -1,2 +1,0 @@
-/** Every path of the workflow, against activities that answer by script. */
-package dev.refundfence.workflow;
