@@ -17,6 +17,7 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.Together;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.intake.RefundRequests;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.Registrations;
@@ -46,7 +47,9 @@ class PaymentIdsTest {
     private final BatchFixture shop = new BatchFixture();
 
     private final StoreFixture store = shop.store;
-    private final Registrations registrations = new Registrations(store.transactions, shop.providers);
+    // With the application's retries, because concurrent inserts of a payment have no common row to lock and may
+    // deadlock.
+    private final Registrations registrations = new Registrations(new Transactions(store.pool), shop.providers);
     private final RefundRequests requests = new RefundRequests(store.acceptances, store.payments, registrations);
 
     @Test
