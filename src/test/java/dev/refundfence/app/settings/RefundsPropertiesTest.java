@@ -39,6 +39,8 @@ class RefundsPropertiesTest {
             "jdbc:mysql://h:3306/refunds",
             "refunds.db.user",
             "app",
+            "refunds.workflow-authentication",
+            "namespace",
             "refunds.desk.session-key",
             "k".repeat(32),
             "refunds.providers.ledger.secret",
@@ -186,6 +188,7 @@ class RefundsPropertiesTest {
     void stripe_works_with_nothing_but_the_variables_of_its_page() throws IOException {
         Map<String, Object> variables =
                 new HashMap<>(Map.of("REFUNDS_DB_URL", "jdbc:mysql://h/refunds", "REFUNDS_DB_USER", "app"));
+        variables.put("REFUNDS_WORKFLOW_AUTHENTICATION", "namespace");
         Pattern.compile("export (REFUNDS_PROVIDERS_\\w+)=(\\S+)")
                 .matcher(Files.readString(Folders.home().resolve("docs/providers/stripe.md")))
                 .results()
@@ -366,7 +369,7 @@ class RefundsPropertiesTest {
     @ParameterizedTest
     @CsvSource({
         "refunds.lease, (REFUNDS_LEASE) must be a duration",
-        "refunds.allow-unsigned-requests, true or false",
+        "refunds.allow-plain-http-bearer-keys, true or false",
         "refunds.providers.ledger.requests-per-second, a number",
         "refunds.providers.ledger.base-url, https://",
         "refunds.providers.ledger.contract.polling, a duration",

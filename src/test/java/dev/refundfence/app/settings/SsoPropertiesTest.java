@@ -15,6 +15,7 @@ class SsoPropertiesTest {
     private final Map<String, String> settings = new HashMap<>(Map.ofEntries(
             Map.entry("refunds.db.url", "jdbc:mysql://h/refunds"),
             Map.entry("refunds.db.user", "app"),
+            Map.entry("refunds.workflow-authentication", "namespace"),
             Map.entry("refunds.providers.ledger.secret", "s".repeat(32)),
             Map.entry("refunds.desk.session-key", "hidden".repeat(6)),
             Map.entry("refunds.sso.issuer", "https://login.example/shop"),

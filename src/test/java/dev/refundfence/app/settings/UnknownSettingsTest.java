@@ -30,6 +30,7 @@ class UnknownSettingsTest {
     private final Map<String, Object> variables = new HashMap<>(Map.of(
             "REFUNDS_DB_URL", "jdbc:mysql://db/refunds",
             "REFUNDS_DB_USER", "app",
+            "REFUNDS_WORKFLOW_AUTHENTICATION", "namespace",
             "REFUNDS_DESK_SESSION_KEY", SECRET,
             "REFUNDS_CALLERS_SHOP_SECRETS_0", SECRET,
             "REFUNDS_PROVIDERS_STRIPE_API_KEY", "sk_test_hidden",
