@@ -108,7 +108,8 @@ class GatewayOutageIT {
         String waitsLong = "state = 'ready' AND next_run_at > UTC_TIMESTAMP(6) + INTERVAL 6 SECOND";
         // Row by row, because one statement for all can deadlock with the application.
         for (long id : refundIds(waitsLong)) {
-            update("refund_jobs SET next_run_at = UTC_TIMESTAMP(6) WHERE id = " + id + " AND " + waitsLong);
+            update("refund_jobs SET next_run_at = UTC_TIMESTAMP(6), wake_at = NULL WHERE id = " + id + " AND "
+                    + waitsLong);
         }
     }
 

@@ -124,7 +124,8 @@ class PaymentReadIT {
         STRIPE.setStatusOfAllRefunds("pi_many", "succeeded");
         // In place of a wait for the next poll.
         SHOP.updates
-                .sql("UPDATE refund_jobs SET next_run_at = created_at WHERE payment_id = 'many' AND state = 'ready'")
+                .sql("UPDATE refund_jobs SET next_run_at = created_at, wake_at = NULL"
+                        + " WHERE payment_id = 'many' AND state = 'ready'")
                 .update();
         keys.forEach(key -> SHOP.awaitState(key, "succeeded"));
 

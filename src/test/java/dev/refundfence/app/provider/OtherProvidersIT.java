@@ -404,7 +404,7 @@ class OtherProvidersIT {
                 () -> shop.updates.sql(due).param(CALLER).query(Long.class).single() == 1);
         scene.fake().advanceClock(Duration.ofHours(1));
         shop.updates
-                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), not_before = NULL"
+                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(), wake_at = NULL, not_before = NULL"
                         + " WHERE caller = ? AND operation_key = 'equal-2'")
                 .param(CALLER)
                 .update();
