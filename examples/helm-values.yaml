@@ -3,6 +3,8 @@ fullnameOverride: refunds
 image: {repository: registry.example/refund-fence, tag: "a15e4a8"}
 database: {url: "jdbc:mysql://mysql-router:6446/refunds"}
 temporal: {address: "temporal-frontend:7233"}
+# Or "namespace", if every user of the Temporal namespace may refund any caller's payments.
+workflowAuthentication: signature
 migration: {secret: refunds-migration}
 secret: refunds
 subPath: /refunds

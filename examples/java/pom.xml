@@ -5,13 +5,12 @@
   <groupId>com.example</groupId>
   <artifactId>start-refund</artifactId>
   <version>1.0</version>
-  <description>Starts a refund's workflow from plain Java (docs/how-to/start-a-workflow.md).</description>
+  <description>Starts a refund's workflow with a typed stub, or as a child workflow (docs/how-to/start-a-workflow.md).</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <refundfence.version>0.3.0-SNAPSHOT</refundfence.version>
-    <exec.mainClass>StartRefund</exec.mainClass>
     <exec.cleanupDaemonThreads>false</exec.cleanupDaemonThreads>
   </properties>
 

@@ -26,6 +26,10 @@ temporal:
   address: ""
   namespace: default
 
+# Required: who may request a refund by starting its workflow (docs/explanation/security.md).
+# "namespace" trusts every user of the Temporal namespace. "signature" requires each request to be signed with its caller's secret.
+workflowAuthentication: ""
+
 # Required: a Secret that is mounted as files. Each key is a setting, such as refunds.db.password, or a name that "settings" uses as ${name}.
 secret: ""
 

@@ -33,6 +33,8 @@ spec:
               value: {{ required "temporal.address must be like host:7233" .Values.temporal.address | quote }}
             - name: TEMPORAL_NAMESPACE
               value: {{ quote .Values.temporal.namespace }}
+            - name: REFUNDS_WORKFLOW_AUTHENTICATION
+              value: {{ required "workflowAuthentication must be namespace, to trust every user of the Temporal namespace, or signature, to require signed requests" .Values.workflowAuthentication | quote }}
             {{- with .Values.subPath }}
             - name: SERVER_SERVLET_CONTEXT_PATH
               value: {{ quote . }}

@@ -1,40 +1,29 @@
-import dev.refundfence.client.Acceptance;
-import dev.refundfence.client.NewRefund;
-import dev.refundfence.client.Refund;
-import dev.refundfence.client.RefundClient;
-import dev.refundfence.core.Money;
-import dev.refundfence.workflow.contract.TemporalRefundClient;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundWorkflow;
+import io.temporal.api.enums.v1.WorkflowIdConflictPolicy;
 import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowOptions;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
-import java.time.Duration;
 
-/** Starts a refund's workflow, and prints its outcome. It may be run again with the same key, and pays once. */
+/** Starts a refund with a typed stub, and prints its outcome. It connects to {@code TEMPORAL_ADDRESS}. */
 public class StartRefund {
 
-    public static void main(String[] arguments) throws Exception {
-        String address = System.getenv("TEMPORAL_ADDRESS");
-        if (arguments.length != 3 || !arguments[2].matches("\\d+") || address == null) {
-            System.err.println("usage: StartRefund KEY PAYMENT_ID CENTS");
-            System.err.println("It reads TEMPORAL_ADDRESS, REFUND_FENCE_CALLER and REFUND_FENCE_SECRET.");
-            System.exit(2);
-        }
-        String caller = System.getenv("REFUND_FENCE_CALLER");
-        String secret = System.getenv("REFUND_FENCE_SECRET");
-        String key = arguments[0];
-        String paymentId = arguments[1];
-        long cents = Long.parseLong(arguments[2]);
+    public static void main(String[] arguments) {
         WorkflowClient temporal = WorkflowClient.newInstance(WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget(address).build()));
+                WorkflowServiceStubsOptions.newBuilder().setTarget(System.getenv("TEMPORAL_ADDRESS")).build()));
 
-        RefundClient refunds = new TemporalRefundClient(temporal, caller, secret);
-        Acceptance answer = refunds.request(new NewRefund(key, paymentId, new Money(cents, "EUR")));
-        if (answer instanceof Acceptance.Accepted || answer instanceof Acceptance.AlreadyAccepted) {
-            Refund refund = refunds.await(key, Duration.ofHours(1));
-            System.out.println(key + " " + refund.state());
-        } else {
-            System.err.println(answer);
-            System.exit(1);
+        String key = "RMA-103";
+        RefundWorkflow refund = temporal.newWorkflowStub(RefundWorkflow.class, WorkflowOptions.newBuilder()
+                .setTaskQueue("refunds")
+                .setWorkflowId("refund/shop/" + key)
+                .setWorkflowIdConflictPolicy(WorkflowIdConflictPolicy.WORKFLOW_ID_CONFLICT_POLICY_USE_EXISTING)
+                .build());
+        RefundResult result = refund.run(RefundRequest.of("shop", key, "order-4711", 1000, "EUR"));
+        if (!result.operationKey().equals(key)) {
+            throw new IllegalStateException("This result belongs to another key. Start the workflow again.");
         }
+        System.out.println(result.state() + ": " + result.message());
     }
 }

@@ -2,6 +2,7 @@ package dev.refundfence.app.conventions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.refundfence.app.support.Guide;
 import dev.refundfence.services.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Links lead somewhere, and the README's Java is code that runs. */
+/** Links lead somewhere, and the examples of starting a refund are code that runs. */
 class DocumentationTest {
     private static final Path HOME = Folders.home();
     private static final Path DOCS = HOME.resolve("docs");
@@ -93,16 +94,22 @@ class DocumentationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "README.md, java, java/src/main/java/StartRefund.java",
-        "docs/how-to/start-a-workflow.md, java, java/src/main/java/StartRefund.java",
-        "docs/how-to/start-a-workflow.md, python, python/start_workflow.py"
+        "newWorkflowStub, java/src/main/java/StartRefund.java",
+        "newChildWorkflowStub, java/src/main/java/StartAsChild.java",
+        "execute_workflow, python/start_workflow.py"
     })
-    void a_pages_first_code_is_printed_from_an_example_that_the_tests_run(String page, String language, String example)
-            throws IOException {
-        Matcher block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(HOME.resolve(page)));
+    void guide_shows_the_examples_that_the_tests_run(String call, String example) throws IOException {
+        assertThat(HOME.resolve("examples/" + example))
+                .content()
+                .containsIgnoringWhitespaces(Guide.block("start-a-workflow", call));
+    }
 
-        assertThat(block.find()).isTrue();
-        assertThat(HOME.resolve("examples/" + example)).content().containsIgnoringWhitespaces(block.group(1));
+    @Test
+    void readme_shows_the_command_of_the_guide() throws IOException {
+        String commands = Guide.block("start-a-workflow", "temporal workflow start");
+
+        assertThat(HOME.resolve("README.md"))
+                .content()
+                .contains(commands.substring(0, commands.indexOf("temporal workflow result")));
     }
 }

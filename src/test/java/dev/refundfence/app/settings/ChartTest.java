@@ -114,6 +114,7 @@ class ChartTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             --set=database.url=                           | database.url must be like
+            --set=workflowAuthentication=                 | workflowAuthentication must be namespace
             --set=migration.secret=refunds                | secret and migration.secret must differ
             --set=webhookIngress.host=                    | webhookIngress.host must be like
             --set-json=networkPolicy.httpFrom=[]          | networkPolicy.httpFrom must list
@@ -320,6 +321,7 @@ class ChartTest {
 
         assertThat(SettingsCheck.validate(Binder.get(environment))).isEmpty();
         RefundsProperties settings = Binder.get(environment).bindOrCreate("refunds", RefundsProperties.class);
+        assertThat(settings.workflowAuthentication()).isEqualTo(RefundsProperties.WorkflowAuthentication.SIGNATURE);
         assertThat(settings.db().password()).isEqualTo(secret);
         assertThat(settings.callers().get("shop").secrets()).containsExactly(secret);
         assertThat(settings.callers().get("shop").limits()).containsEntry("EUR", 5_000_000L);

@@ -66,6 +66,18 @@ class RefundsPropertiesTest {
         assertThat(properties.providers().get("ledger").account()).isEqualTo("default");
     }
 
+    @Test
+    void workflow_authentication_has_no_default() {
+        Map<String, String> settings = new HashMap<>(WORKING);
+        settings.remove("refunds.workflow-authentication");
+
+        assertThat(SettingsCheck.validate(new Binder(new MapConfigurationPropertySource(settings))))
+                .singleElement()
+                .asString()
+                .startsWith("refunds.workflow-authentication is required")
+                .contains("set namespace", "or signature");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -1,0 +1,239 @@
+package dev.refundfence.app.temporal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.support.EndToEndTest;
+import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.SharedStack;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.services.CondaForge;
+import dev.refundfence.services.Folders;
+import dev.refundfence.services.Processes;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.PythonPackages;
+import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundResult;
+import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.client.WorkflowTargetOptions;
+import io.temporal.common.converter.CodecDataConverter;
+import io.temporal.common.converter.DefaultDataConverter;
+import io.temporal.failure.TerminatedFailure;
+import io.temporal.payload.codec.ZlibPayloadCodec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the examples of docs/how-to/start-a-workflow.md unchanged, and makes the mistakes that it describes. */
+@EndToEndTest
+@Timeout(300)
+class StartWorkflowIT {
+
+    private static final Stack STACK = SharedStack.STACK;
+    private static final String CALLER = "shop";
+    private static final String GUIDE_PAYMENT = "order-4711";
+    private static final String REFUNDED = "10.00 EUR was refunded at ledger";
+
+    // The id of a run's first WorkflowTaskCompleted event.
+    private static final long FIRST_WORKFLOW_TASK = 4;
+
+    @AutoClose
+    private static final Shop SHOP = Shop.at(STACK, CALLER);
+
+    @TempDir
+    private Path folder;
+
+    @BeforeAll
+    static void capturePayment() {
+        SHOP.capture(GUIDE_PAYMENT, 8_400, "EUR");
+    }
+
+    @Test
+    @Tag("slow")
+    void cli_example_pays_once() throws Exception {
+        assumeRealTemporal();
+        assumeTrue(Processes.findOnPath("jq").isPresent(), "there is no jq on the PATH");
+        Path cli = CondaForge.TEMPORAL
+                .findOnPathOrInstall(Progress.printingTo(System.out))
+                .orElseGet(() -> abort("Temporal's CLI is not installed"));
+        String commands = Guide.block("start-a-workflow", "temporal workflow start");
+
+        assertPaysOnce("PATH='" + cli.getParent() + "':$PATH\n" + commands + commands);
+    }
+
+    @Test
+    @Tag("slow")
+    void java_example_pays_once() throws Exception {
+        assertPaysOnce(javaCommand("StartRefund.java"));
+    }
+
+    @Test
+    @Tag("slow")
+    void child_workflow_example_pays_once() throws Exception {
+        assertPaysOnce(javaCommand("StartAsChild.java"));
+    }
+
+    @Test
+    @Tag("slow")
+    void python_example_pays_once() throws Exception {
+        Path example = Folders.home().resolve("examples/python");
+        Path python = PythonPackages.findOrInstallPythonWith(
+                        "python-client", Files.readAllLines(example.resolve("requirements.txt")))
+                .orElseGet(() -> abort("there is no python3 on the PATH"));
+
+        assertPaysOnce("'%s' '%s'".formatted(python, example.resolve("start_workflow.py")));
+    }
+
+    @Test
+    void repeated_start_returns_the_same_result() {
+        SHOP.capture("repeated", 8_400, "EUR");
+
+        RefundResult result = resultOf(start(request("repeated")));
+
+        assertThat(result.message()).isEqualTo(REFUNDED);
+        assertThat(resultOf(start(request("repeated")))).isEqualTo(result);
+        assertThatThrownBy(() -> resultOf(start(RefundRequest.of(CALLER, "repeated", "repeated", 2_000, "EUR"))))
+                .cause()
+                .hasFieldOrPropertyWithValue("type", "operation_key_conflict");
+        assertThat(SHOP.movedAtLedger("repeated")).containsExactly(1_000L);
+    }
+
+    @Test
+    void unknown_caller_is_rejected() {
+        assertThatThrownBy(() -> resultOf(start(RefundRequest.of("shpo", "typo", GUIDE_PAYMENT, 1_000, "EUR"))))
+                .cause()
+                .hasMessageContaining("caller: shpo is not configured");
+    }
+
+    @Test
+    void payload_codec_fails_the_run_and_frees_the_key() {
+        SHOP.capture("encoded", 8_400, "EUR");
+        WorkflowClient withCodec = WorkflowClient.newInstance(
+                SHOP.temporal.getWorkflowServiceStubs(),
+                WorkflowClientOptions.newBuilder()
+                        .setDataConverter(new CodecDataConverter(
+                                DefaultDataConverter.STANDARD_INSTANCE, List.of(new ZlibPayloadCodec())))
+                        .build());
+
+        WorkflowStub rejected = start(withCodec, "refunds", request("encoded"));
+
+        assertThatThrownBy(() -> resultOf(rejected))
+                .cause()
+                .hasFieldOrPropertyWithValue("type", "body_invalid")
+                .hasMessageContainingAll("binary/zlib", "payload codec", "a client that has none");
+        assertThat(resultOf(start(request("encoded"))).message()).isEqualTo(REFUNDED);
+        assertThat(SHOP.movedAtLedger("encoded")).containsExactly(1_000L);
+    }
+
+    @Test
+    @Tag("slow")
+    void run_on_misspelled_task_queue_is_replaced_once_its_key_is_stored() {
+        assumeRealTemporal();
+        SHOP.capture("misspelled", 8_400, "TWD");
+        WorkflowStub stuck =
+                start(SHOP.temporal, "refund", RefundRequest.of(CALLER, "misspelled", "misspelled", 1_000, "TWD"));
+        var http = new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+
+        assertThat(http.refund("misspelled", "misspelled", 1_000).status()).isEqualTo(201);
+
+        assertThatThrownBy(() -> resultOf(stuck)).hasCauseInstanceOf(TerminatedFailure.class);
+        SHOP.awaitState("misspelled", "succeeded");
+        assertThat(SHOP.movedAtLedger("misspelled")).containsExactly(1_000L);
+    }
+
+    @Test
+    void reset_retries_a_rejected_request() {
+        assumeRealTemporal();
+        WorkflowStub rejected = start(request("registered-late"));
+        assertThatThrownBy(() -> resultOf(rejected)).cause().hasFieldOrPropertyWithValue("type", "payment_unknown");
+        SHOP.capture("registered-late", 8_400, "EUR");
+
+        assertThat(resultOf(reset(rejected)).message()).isEqualTo(REFUNDED);
+        assertThat(resultOf(reset(rejected)).message()).isEqualTo(REFUNDED);
+
+        assertThat(SHOP.movedAtLedger("registered-late")).containsExactly(1_000L);
+    }
+
+    private void assertPaysOnce(String commands) throws IOException, InterruptedException {
+        int refundsBefore = SHOP.movedAtLedger(GUIDE_PAYMENT).size();
+        var shell = new Guide(folder, Map.of("TEMPORAL_ADDRESS", STACK.temporal().address()));
+
+        assertThat(shell.run(commands)).contains("succeeded", REFUNDED);
+
+        assertThat(SHOP.movedAtLedger(GUIDE_PAYMENT)).hasSize(refundsBefore + 1).containsOnly(1_000L);
+    }
+
+    private String javaCommand(String example) throws IOException {
+        // In a file, because the class path may be too long for a shell's command.
+        Path options = Files.writeString(
+                folder.resolve("java-options"),
+                "-XX:TieredStopAtLevel=1 -cp '%s'".formatted(System.getProperty("java.class.path")));
+        return "'%s/bin/java' '@%s' '%s'"
+                .formatted(
+                        System.getProperty("java.home"),
+                        options,
+                        Folders.home().resolve("examples/java/src/main/java/" + example));
+    }
+
+    private static RefundRequest request(String keyAndPayment) {
+        return RefundRequest.of(CALLER, keyAndPayment, keyAndPayment, 1_000, "EUR");
+    }
+
+    private static WorkflowStub start(RefundRequest request) {
+        return start(SHOP.temporal, "refunds", request);
+    }
+
+    private static WorkflowStub start(WorkflowClient client, String taskQueue, RefundRequest request) {
+        WorkflowStub run = client.newUntypedWorkflowStub(
+                "RefundWorkflow",
+                WorkflowOptions.newBuilder()
+                        .setTaskQueue(taskQueue)
+                        .setWorkflowId("refund/" + request.caller() + "/" + request.operationKey())
+                        .build());
+        run.start(request);
+        return run;
+    }
+
+    private static WorkflowStub reset(WorkflowStub run) {
+        String newRunId = SHOP.temporal
+                .getWorkflowServiceStubs()
+                .blockingStub()
+                .resetWorkflowExecution(ResetWorkflowExecutionRequest.newBuilder()
+                        .setNamespace(STACK.temporal().namespace())
+                        .setWorkflowExecution(run.getExecution())
+                        .setWorkflowTaskFinishEventId(FIRST_WORKFLOW_TASK)
+                        .setRequestId(UUID.randomUUID().toString())
+                        .build())
+                .getRunId();
+        return SHOP.temporal.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                .setWorkflowId(run.getExecution().getWorkflowId())
+                .setRunId(newRunId)
+                .build());
+    }
+
+    private static RefundResult resultOf(WorkflowStub run) {
+        return run.getResult(RefundResult.class);
+    }
+
+    private static void assumeRealTemporal() {
+        assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
+    }
+}
