@@ -225,7 +225,7 @@
                 <include>dev/refundfence/engine/calls/ScriptedGateway*.class</include>
                 <include>dev/refundfence/engine/calls/WithoutTemporal*.class</include>
                 <include>dev/refundfence/engine/contracts/*.class</include>
-                <include>dev/refundfence/engine/fence/ForcedDecisions.class</include>
+                <include>dev/refundfence/engine/fence/ClosingSteps.class</include>
                 <include>dev/refundfence/engine/review/ProposalDetails.class</include>
                 <include>dev/refundfence/engine/review/ReviewFixture.class</include>
               </includes>

@@ -18,9 +18,8 @@ import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
-import dev.refundfence.engine.fence.ForcedDecisions;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.engine.fence.rules.Decision.Explanation;
@@ -119,7 +118,7 @@ public final class StoreFixture implements AutoCloseable {
     public final RefundIntake acceptances;
     public final Claims claims;
     public final FencedCalls calls;
-    public final FencedWrites writes;
+    public final ClosingSteps writes;
     public final Cancellations cancels;
     public final Resolutions resolutions;
 
@@ -137,7 +136,7 @@ public final class StoreFixture implements AutoCloseable {
         acceptances = intake(transactions, StoreFixture::contract);
         claims = claims(Duration.ofSeconds(30));
         calls = new FencedCalls(transactions, StoreFixture::contract, StoreFixture::account, BEGIN_WITHIN);
-        writes = new FencedWrites(transactions, "worker-1", StoreFixture::contract);
+        writes = new ClosingSteps(transactions, "worker-1", StoreFixture::contract);
         cancels = new Cancellations(transactions);
         resolutions = new Resolutions(
                 transactions, StoreFixture::contract, StoreFixture::fullyCaptured, STAFF, new DailyLimits(Map.of()));
@@ -353,7 +352,7 @@ public final class StoreFixture implements AutoCloseable {
 
     /** Writes this decision about an open refund, whatever the evidence says. */
     public WriteAnswer write(Fence fence, Decision decision) {
-        return ForcedDecisions.write(writes, fence, decision);
+        return writes.force(fence, decision);
     }
 
     /** Takes a refund out of review, by a hint that says nothing about money. */

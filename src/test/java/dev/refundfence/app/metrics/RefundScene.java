@@ -19,8 +19,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.Admissions;
 import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -68,7 +68,7 @@ public final class RefundScene {
     public final Transactions transactions = new Transactions(database, new RefundMetrics(registry));
     final FencedCalls calls = new FencedCalls(
             transactions, provider -> LedgerContract.DEFAULT, provider -> "default", Duration.ofSeconds(30));
-    final FencedWrites writes = new FencedWrites(transactions, "worker-1", provider -> LedgerContract.DEFAULT);
+    final ClosingSteps writes = new ClosingSteps(transactions, "worker-1", provider -> LedgerContract.DEFAULT);
     final ForcedWrites forced = new ForcedWrites(writes);
     public final PermitBalances balances = new PermitBalances();
     public final Admissions admissions = new Admissions(

@@ -4,11 +4,11 @@ import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Fence;
 
-/** The holder's write with a decision that the test chooses. In this package, because only the store may replace its policy. */
-public record ForcedWrites(FencedWrites writes) {
+/** The holder's write with a decision that the test chooses. */
+public record ForcedWrites(ClosingSteps writes) {
 
     public void write(Fence fence, Decision decision) {
-        writes.write(fence, (refund, contract) -> decision);
+        writes.force(fence, decision);
     }
 
     public void review(Fence fence, ReviewReason reason) {

@@ -22,8 +22,8 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -218,7 +218,7 @@ class Product {
     private final EvidenceInbox inbox;
     private final Claims claims;
     private final ProviderCall call;
-    private final FencedWrites writes;
+    private final ClosingSteps writes;
     private final OutflowCalls outside;
     private final PaymentReader reader;
     private final Recovery recovery;
@@ -263,7 +263,7 @@ class Product {
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        writes = new FencedWrites(transactions, "worker", any -> contract);
+        writes = new ClosingSteps(transactions, "worker", any -> contract);
         outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
         recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
     }

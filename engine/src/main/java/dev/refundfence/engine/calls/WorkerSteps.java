@@ -28,12 +28,6 @@ public record WorkerSteps(ProviderCall call, FencedWrites writes) {
         }
     }
 
-    // TEMPORARY-117: only so that the tests compile until they use the method below.
-    public WriteAnswer writeDecision(Fence fence) {
-        call.storeResult(fence);
-        return writes.write(fence);
-    }
-
     /** As {@link FencedWrites#write(Fence, Verdict)}. Idempotent. */
     public WriteAnswer write(Fence fence, Verdict expected) {
         // Store the provider's reply first, in a transaction of its own. The change of the refund's state is rolled

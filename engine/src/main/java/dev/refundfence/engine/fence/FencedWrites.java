@@ -84,17 +84,6 @@ public final class FencedWrites {
         return write(fence, expected, FencedWrites::decide);
     }
 
-    // TEMPORARY-117: only so that the tests compile until they use the method above.
-    public WriteAnswer write(Fence fence) {
-        return write(fence, FencedWrites::decide);
-    }
-
-    // TEMPORARY-117
-    WriteAnswer write(Fence fence, Policy policy) {
-        WriteAnswer answer = write(fence, preview(fence), policy);
-        return answer.newVerdict() == null ? answer : write(fence, answer.newVerdict(), policy);
-    }
-
     /** Lets tests force a decision. */
     WriteAnswer write(Fence fence, Verdict expected, Policy policy) {
         WriteAnswer answer;

@@ -21,8 +21,8 @@ import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.Change;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.PaymentPreviews;
@@ -76,7 +76,7 @@ public final class BatchFixture implements AutoCloseable {
     Map<String, Long> approvalAbove = Map.of();
     Duration lease = Duration.ZERO;
 
-    private FencedWrites writes;
+    private ClosingSteps writes;
     private ProviderCall call;
 
     public BatchFixture() {
@@ -94,7 +94,7 @@ public final class BatchFixture implements AutoCloseable {
     void sendTo(ProviderGateway gateway, ProviderContract contract) {
         var calls =
                 new FencedCalls(store.transactions, any -> contract, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-        writes = new FencedWrites(store.transactions, "worker-1", any -> contract);
+        writes = new ClosingSteps(store.transactions, "worker-1", any -> contract);
         call = new ProviderCall(
                 calls,
                 new Providers(Map.of(LEDGER, gateway)),

@@ -7,10 +7,12 @@ import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
@@ -59,17 +61,25 @@ public final class Worker {
         return call.make(fence, NextAction.SEND);
     }
 
+    /** Ends the claim as the workflow does after a call that has failed or timed out. */
     public WriteAnswer write(Fence fence) {
-        return steps.writeDecision(fence);
+        return write(fence, Verdict.RESCHEDULE);
+    }
+
+    private WriteAnswer write(Fence fence, Verdict first) {
+        return ClosingSteps.follow(first, verdict -> steps.write(fence, verdict));
     }
 
     public WriteAnswer sendAndWrite(Fence fence) {
-        steps.call(fence, NextAction.SEND);
-        return write(fence);
+        return callAndWrite(fence, NextAction.SEND);
     }
 
     public WriteAnswer lookUpAndWrite(Fence fence) {
-        steps.call(fence, NextAction.RECONCILE);
-        return write(fence);
+        return callAndWrite(fence, NextAction.RECONCILE);
+    }
+
+    private WriteAnswer callAndWrite(Fence fence, NextAction kind) {
+        Verdict verdict = steps.call(fence, kind).verdict();
+        return verdict == Verdict.SUPERSEDED ? WriteAnswer.SUPERSEDED : write(fence, verdict);
     }
 }

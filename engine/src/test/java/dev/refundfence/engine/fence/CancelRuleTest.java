@@ -35,7 +35,7 @@ class CancelRuleTest {
     private final StoreFixture store = StoreFixture.shared();
 
     // This provider keeps no declines under a key, so a declined refund waits in review instead of failing.
-    private final FencedWrites writes = new FencedWrites(
+    private final ClosingSteps writes = new ClosingSteps(
             store.transactions,
             "worker",
             any -> StoreFixture.CONTRACT.with(new ProviderContract.KeyPromise(

@@ -11,6 +11,7 @@ import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.provider.StopReason;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.WriteAnswer;
@@ -154,7 +155,7 @@ class FenceStatementsTest {
     void result_whose_update_matches_no_row_books_nothing() {
         Fence fence = store.sending();
 
-        WriteAnswer answer = store.writes.write(fence, (refund, contract) -> {
+        WriteAnswer answer = store.writes.fenced().write(fence, Verdict.COMPLETE, (refund, contract) -> {
             // As if the lock had failed to keep a takeover out.
             refund.sql.execute("UPDATE refund_jobs SET attempt = 2 WHERE id = ?", fence.jobId());
             return new Decision.Complete("pr-" + fence.jobId());

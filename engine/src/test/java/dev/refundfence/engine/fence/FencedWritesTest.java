@@ -279,7 +279,7 @@ class FencedWritesTest {
             throws Exception {
         Fence fence = store.sending();
         store.answered(fence, SEND, new Declined("card_gone"));
-        assertThat(store.writes.preview(fence)).isEqualTo(CallReport.Verdict.FAIL);
+        assertThat(store.writes.fenced().preview(fence)).isEqualTo(CallReport.Verdict.FAIL);
         List<String> answers = meeting.of(
                 store,
                 () -> "told " + store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), true),

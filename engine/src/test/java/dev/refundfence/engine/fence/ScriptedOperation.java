@@ -27,6 +27,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.Attempt;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
@@ -95,13 +96,24 @@ record ScriptedOperation(ScriptSession session, ScriptedRefund refund, StoreFixt
     /** Applies the model's decision, and records what the real policy read and whether it would have booked. */
     private String write(Operation.Write write) {
         StringBuilder read = new StringBuilder();
-        WriteAnswer answer = session.writes.write(fence(write.holder()), (locked, contract) -> {
+        FencedWrites.Policy policy = (locked, contract) -> {
             // A transaction that has lost a deadlock runs again.
             read.setLength(0);
             read.append(reading(locked, FencedWrites.decide(locked, contract) instanceof Decision.Complete));
             return decision(write.decision(), locked);
-        });
+        };
+        WriteAnswer answer = ClosingSteps.follow(
+                verdict(write.decision()), verdict -> session.writes.write(fence(write.holder()), verdict, policy));
         return answer.result().word() + read;
+    }
+
+    private static Verdict verdict(WriteDecision decision) {
+        return switch (decision) {
+            case COMPLETE -> Verdict.COMPLETE;
+            case SEND_NEXT, LOOK_UP_NEXT -> Verdict.RESCHEDULE;
+            case FAIL -> Verdict.FAIL;
+            case REVIEW -> Verdict.MANUAL_REVIEW;
+        };
     }
 
     private String reading(LockedRefund locked, boolean books) {

@@ -73,7 +73,7 @@ class TopUpTest {
 
     private final FencedCalls calls =
             new FencedCalls(store.transactions, any -> CONTRACT, StoreFixture::account, StoreFixture.BEGIN_WITHIN);
-    private final FencedWrites writes = new FencedWrites(store.transactions, "worker", any -> CONTRACT);
+    private final ClosingSteps writes = new ClosingSteps(store.transactions, "worker", any -> CONTRACT);
     private final LowBalances balances = new LowBalances(store.transactions);
 
     @Test

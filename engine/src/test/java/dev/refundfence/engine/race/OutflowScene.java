@@ -16,7 +16,7 @@ import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.Transactions;
-import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
 import dev.refundfence.engine.intake.DailyLimits;
@@ -146,7 +146,7 @@ final class OutflowScene {
             case NEW_REFUND ->
                 RaceStep.word(StoreFixture.intake(over, StoreFixture::contract)
                         .accept(StoreFixture.request(payment, AMOUNT.minor())));
-            case WRITE -> RaceStep.word(new FencedWrites(over, "worker-1", StoreFixture::contract).write(holder));
+            case WRITE -> RaceStep.word(new ClosingSteps(over, "worker-1", StoreFixture::contract).write(holder));
             case OWN_HINT -> store(over, event(true, Status.SUCCEEDED), false);
             case OWN_FAILURE_PROOF -> store(over, event(true, Status.FAILED), true);
             case OUTSIDE_HINT -> store(over, event(false, Status.SUCCEEDED), false);

@@ -11,8 +11,8 @@ import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.fake.FakeProvider;
@@ -122,7 +122,7 @@ class LostRefusalTest {
                 new ProviderControls(store.transactions),
                 new EvidenceInbox(store.transactions),
                 () -> 0);
-        var writes = new FencedWrites(store.transactions, "worker", any -> gateway.contract());
+        var writes = new ClosingSteps(store.transactions, "worker", any -> gateway.contract());
         for (int round = 0;
                 round < MOST_CLAIMS && store.rows.job(job).getState().equals(RefundState.READY);
                 round++) {

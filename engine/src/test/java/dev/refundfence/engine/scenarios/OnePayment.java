@@ -18,8 +18,8 @@ import dev.refundfence.engine.calls.WithoutTemporal;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
@@ -57,7 +57,7 @@ final class OnePayment {
     private final String name;
     private final Claims claims;
     private final ProviderCall call;
-    private final FencedWrites writes;
+    private final ClosingSteps writes;
 
     OnePayment(StoreFixture store, DashboardProvider provider) {
         this.store = store;
@@ -69,7 +69,7 @@ final class OnePayment {
         FencedCalls calls =
                 new FencedCalls(transactions, any -> provider.contract(), any -> name, StoreFixture.BEGIN_WITHIN);
         call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        writes = new FencedWrites(transactions, "worker-1", any -> provider.contract());
+        writes = new ClosingSteps(transactions, "worker-1", any -> provider.contract());
         lookUps = new OutflowLookUps(transactions, Duration.ofHours(1));
         outflowCalls = new OutflowCalls(lookUps, inbox, providers);
         var reader = new PaymentReader(providers, inbox);

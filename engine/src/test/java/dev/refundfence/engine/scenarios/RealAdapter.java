@@ -12,8 +12,8 @@ import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.DailyLimits;
 import dev.refundfence.engine.intake.RefundIntake;
@@ -46,7 +46,7 @@ final class RealAdapter {
     private final String account;
     private final Claims claims;
     private final ProviderCall call;
-    private final FencedWrites writes;
+    private final ClosingSteps writes;
 
     RealAdapter(StoreFixture store, ProviderType type, FakeProvider fake, Map<String, String> settings) {
         Map<String, String> values = new HashMap<>(fake.settings());
@@ -64,7 +64,7 @@ final class RealAdapter {
         claims = new Claims(
                 store.transactions, new Claims.Holder("worker-1", any -> Duration.ofHours(1)), any -> account);
         call = new ProviderCall(calls, providers, controls, inbox, () -> 0);
-        writes = new FencedWrites(store.transactions, "worker-1", any -> gateway.contract());
+        writes = new ClosingSteps(store.transactions, "worker-1", any -> gateway.contract());
         resolutions = new Resolutions(
                 store.transactions,
                 any -> gateway.contract(),

@@ -28,8 +28,8 @@ import dev.refundfence.engine.db.Schema;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
+import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.FencedWrites;
 import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -355,7 +355,7 @@ final class ReviewApiFixture implements AutoCloseable {
                 .fence();
         StoreFixture.begin(
                 new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
-        new ForcedWrites(new FencedWrites(transactions, "w", ReviewApiFixture::contract))
+        new ForcedWrites(new ClosingSteps(transactions, "w", ReviewApiFixture::contract))
                 .review(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");
     }

@@ -1,0 +1,32 @@
+package dev.refundfence.engine.fence;
+
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.fence.rules.Decision;
+import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.WriteAnswer;
+import java.util.function.Function;
+
+/** Ends a claim as the workflow does: runs the step for the expected verdict, and another step if the verdict has changed. */
+public record ClosingSteps(FencedWrites fenced) {
+
+    public ClosingSteps(Transactions transactions, String worker, Function<String, ProviderContract> contracts) {
+        this(new FencedWrites(transactions, worker, contracts));
+    }
+
+    public static WriteAnswer follow(Verdict first, Function<Verdict, WriteAnswer> step) {
+        WriteAnswer answer = step.apply(first);
+        return answer.newVerdict() == null ? answer : follow(answer.newVerdict(), step);
+    }
+
+    /** Writes what the evidence calls for. */
+    public WriteAnswer write(Fence fence) {
+        return follow(fenced.preview(fence), verdict -> fenced.write(fence, verdict));
+    }
+
+    /** Writes this decision, whatever the evidence says. */
+    public WriteAnswer force(Fence fence, Decision decision) {
+        return follow(decision.verdict(), verdict -> fenced.write(fence, verdict, (refund, contract) -> decision));
+    }
+}
