@@ -104,8 +104,8 @@ class SignedWorkflowIT {
     @Test
     void altered_request_is_rejected() {
         RefundRequest signed = signer.sign(request);
-        RefundRequest signedForOtherKey = signer.sign(RefundRequest.of(CALLER, "other", payment, 1_000, "EUR")
-                .withPayment(request.payment()));
+        RefundRequest signedForOtherKey = signer.sign(
+                RefundRequest.of(CALLER, "other", payment, 1_000, "EUR").withPayment(request.payment()));
 
         assertRejected(withField(signed, "amountMinor", 8_400), "signature_invalid");
         assertRejected(signed.withPayment(PaymentRequest.of("stripe", "pi_other", 8_400, "EUR")), "signature_invalid");

@@ -150,7 +150,8 @@ class StartWorkflowIT {
         SHOP.capture("misspelled", 8_400, "TWD");
         WorkflowStub stuck =
                 start(SHOP.temporal, "refund", RefundRequest.of(CALLER, "misspelled", "misspelled", 1_000, "TWD"));
-        var http = new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
+        var http =
+                new IntakeClient(STACK.applicationUrl(), CALLER, STACK.caller().secret());
 
         assertThat(http.refund("misspelled", "misspelled", 1_000).status()).isEqualTo(201);
 
@@ -174,7 +175,8 @@ class StartWorkflowIT {
 
     private void assertPaysOnce(String commands) throws IOException, InterruptedException {
         int refundsBefore = SHOP.movedAtLedger(GUIDE_PAYMENT).size();
-        var shell = new Guide(folder, Map.of("TEMPORAL_ADDRESS", STACK.temporal().address()));
+        var shell =
+                new Guide(folder, Map.of("TEMPORAL_ADDRESS", STACK.temporal().address()));
 
         assertThat(shell.run(commands)).contains("succeeded", REFUNDED);
 
