@@ -8,6 +8,7 @@ import io.temporal.failure.ApplicationFailure;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import io.temporal.worker.WorkerFactory;
+import io.temporal.workflow.ChildWorkflowCancellationType;
 import io.temporal.workflow.ChildWorkflowOptions;
 import io.temporal.workflow.Workflow;
 import io.temporal.workflow.WorkflowInterface;
@@ -30,6 +31,7 @@ public class StartAsChild {
                     .setTaskQueue("refunds")
                     .setWorkflowId("refund/shop/" + key)
                     .setParentClosePolicy(ParentClosePolicy.PARENT_CLOSE_POLICY_ABANDON)
+                    .setCancellationType(ChildWorkflowCancellationType.ABANDON)
                     .build());
             RefundResult result = refund.run(RefundRequest.of("shop", key, "order-4711", 1000, "EUR"));
             if (!result.operationKey().equals(key)) {

@@ -45,7 +45,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxWait The longest that a refund request with {@code Prefer: wait} waits for its provider's first answer, in whole seconds.
  *     Keep it well below the time-out of your proxy. With 0s no request waits.
  * @param workflowAuthentication Required. With {@code namespace}, whoever may start workflows in the Temporal namespace may request refunds
- *     as any caller. With {@code signature}, each request must be signed with its caller's secret (see docs/explanation/security.md).
+ *     as any caller. With {@code signature}, each request must be signed with its caller's secret. With either, any user of the namespace
+ *     can cancel a refund (see docs/explanation/security.md).
  * @param allowPlainHttpBearerKeys Whether bearer keys are accepted from other machines without TLS. Set it only if nobody else can read
  *     the traffic, as with a container whose port is published on 127.0.0.1.
  * @param providers the providers by name
