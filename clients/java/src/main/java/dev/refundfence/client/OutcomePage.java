@@ -22,7 +22,7 @@ public record OutcomePage(List<Refund> refunds, String nextCursor, boolean hasMo
      *
      * @throws IllegalArgumentException if the JSON is no such page
      */
-    public static OutcomePage fromJson(String json) {
+    static OutcomePage fromJson(String json) {
         JsonFields fields = JsonFields.parse(json);
         return new OutcomePage(
                 fields.objects("items").stream().map(Refund::fromFields).toList(),

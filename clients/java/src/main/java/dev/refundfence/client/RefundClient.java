@@ -1,6 +1,8 @@
 package dev.refundfence.client;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -98,17 +100,9 @@ public interface RefundClient {
             if (waited.compareTo(atMost) >= 0) {
                 throw new TimeoutException("refund " + key + " is still open, and goes on: " + refund.state());
             }
-            Duration left = atMost.minus(waited);
-            Duration aMinute = Duration.ofMinutes(1);
-            awaitChange(key, waited, left.compareTo(aMinute) < 0 ? left : aMinute);
+            // Polls after a quarter of the time waited so far, and at least once a minute.
+            Duration pause = Collections.min(List.of(waited.dividedBy(4), atMost.minus(waited), Duration.ofMinutes(1)));
+            TimeUnit.MILLISECONDS.sleep(Math.max(50, pause.toMillis()));
         }
-    }
-
-    /**
-     * A hook for implementations: blocks until {@link #await} should read the refund again. By default it sleeps for a
-     * quarter of the time {@code waited} so far, but at least 50 ms and no longer than {@code atMost}.
-     */
-    default void awaitChange(String key, Duration waited, Duration atMost) throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(Math.min(Math.max(50, waited.toMillis() / 4), atMost.toMillis()));
     }
 }

@@ -86,7 +86,7 @@ final class Delivery {
     private void sendRegistration(Claim claim) {
         Registration answer = client.register(OutboxJson.parsePayment(claim.body()));
         if (answer instanceof Registration.Refused refused) {
-            markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
+            markRefusedAndBackOff(claim, refused.code() + ": " + refused.message());
         } else {
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, null, null));
         }
@@ -114,31 +114,47 @@ final class Delivery {
         }
     }
 
-    // The listeners get only what client.status() returns, never the result of client.request(). If the client uses
-    // Temporal, only status replies are signed, and a forged refusal of the request could make the application pay the
-    // customer again.
+    // The listeners get only what client.status() returns, never the result of client.request(). Anyone who can write to
+    // Temporal's namespace can forge a rejection, which could make the application pay the customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
-        Acceptance answer = client.request(request);
-        Optional<Refund> stored = client.status(request.key());
+        Acceptance answer;
+        try {
+            answer = client.request(request);
+        } catch (CredentialsRefusedException rejected) {
+            recordProblemAndBackOff(claim, String.valueOf(rejected.getMessage()));
+            return;
+        }
+        Optional<Refund> stored;
+        try {
+            stored = client.status(request.key());
+        } catch (NoAnswerException | CredentialsRefusedException unreadable) {
+            // For example, Temporal is reachable but refund-fence.url is wrong.
+            recordProblemAndBackOff(claim, "cannot read its status: " + unreadable.getMessage());
+            return;
+        }
+        handleResponse(claim, request, answer, stored);
+    }
+
+    private void handleResponse(Claim claim, NewRefund request, Acceptance answer, Optional<Refund> stored) {
         if (stored.isPresent() && isSameRefund(request, answer, stored.get())) {
             markDeliveredAndNotifyIfNewOutcome(claim, stored.get());
         } else if (answer instanceof Acceptance.Conflict conflict) {
-            markRefusedAndRetryLater(claim, "operation_key_conflict: " + conflict.message());
+            markRefusedAndBackOff(claim, "operation_key_conflict: " + conflict.message());
         } else if (answer instanceof Acceptance.Refused refused) {
-            markRefusedAndRetryLater(claim, refused.code() + ": " + refused.message());
+            markRefusedAndBackOff(claim, refused.code() + ": " + refused.message());
         } else if (answer instanceof Acceptance.Deferred deferred
                 && request.payment() != null
                 && Set.of("payment_unknown", "provider_unknown").contains(deferred.code())) {
             // The payment in the request may be wrong. Marking the row as refused lets the application replace it under
             // the same key. Until then the row is still retried.
-            markRefusedAndRetryLater(claim, deferred.code() + ": " + deferred.message());
+            markRefusedAndBackOff(claim, deferred.code() + ": " + deferred.message());
         } else if (answer instanceof Acceptance.Deferred deferred) {
             if (deferred.code().equals("payment_unknown")) {
                 outbox.markRegistrationsUndelivered(request.paymentId());
             }
-            recordProblemAndRetryLater(claim, deferred.code() + ": " + deferred.message());
+            recordProblemAndBackOff(claim, deferred.code() + ": " + deferred.message());
         } else {
-            recordProblemAndRetryLater(claim, "the refund service has accepted it, and does not know it");
+            recordProblemAndBackOff(claim, "the refund service has accepted it, and does not know it");
         }
     }
 
@@ -174,6 +190,10 @@ final class Delivery {
         if (outcome == null || outcome.equals(claim.lastNotifiedOutcome())) {
             outbox.inRelayTransaction(() -> outbox.markDelivered(claim, claim.lastNotifiedOutcome(), next));
             return;
+        }
+        if (!claim.delivered()) {
+            // If a listener throws, the retry then only reads the status, and does not repeat the request.
+            outbox.markStored(claim);
         }
         listenerTransactions.executeWithoutResult(transaction -> {
             outbox.requireTransactionOnRelayTable();
@@ -222,13 +242,27 @@ final class Delivery {
         outbox.scheduleRetry(claim, problem, false, retryDelay(claim));
     }
 
-    private void markRefusedAndRetryLater(Claim claim, String problem) {
-        LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
-        outbox.scheduleRetry(claim, problem, true, retryDelay(claim));
+    private void recordProblemAndBackOff(Claim claim, String problem) {
+        LOG.warn("{} waits: {}", claim.label(), problem);
+        outbox.scheduleRetry(claim, problem, false, backoff(claim));
     }
 
+    private void markRefusedAndBackOff(Claim claim, String problem) {
+        LOG.error("{} is refused; correct it under the same key or id: {}", claim.label(), problem);
+        outbox.scheduleRetry(claim, problem, true, backoff(claim));
+    }
+
+    /** The delay after an outage or an exception, which may be over in a moment. */
     private static Duration retryDelay(Claim claim) {
         return clamp(Duration.ofSeconds(1), claim.waitingFor().dividedBy(4), Duration.ofMinutes(5));
+    }
+
+    /**
+     * The delay before repeating a request that already got a response. A repeat will probably get the same one, and through Temporal
+     * each repeat is a new workflow run. So it is repeated 1, 2, 4, 8, 16, 32 and 64 minutes after it was added, and then every hour.
+     */
+    private static Duration backoff(Claim claim) {
+        return clamp(Duration.ofMinutes(1), claim.waitingFor(), Duration.ofHours(1));
     }
 
     private static Duration clamp(Duration min, Duration wanted, Duration max) {

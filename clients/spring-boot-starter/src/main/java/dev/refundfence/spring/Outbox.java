@@ -320,6 +320,15 @@ final class Outbox {
                         claim.attempt());
     }
 
+    /** Records only that Refund Fence has stored the row's request. The claim stays current. */
+    void markStored(Claim claim) {
+        inRelayTransaction(() -> jdbc.update(
+                "UPDATE refund_outbox SET delivered = TRUE, refused = FALSE" + WHERE_CLAIM_IS_CURRENT,
+                claim.kind(),
+                claim.name(),
+                claim.attempt()));
+    }
+
     /**
      * Records why the attempt failed and when to try again, unless the row was claimed again or changed since this claim. {@code refused}
      * means that the request itself is wrong, so that {@link #addOrReplaceRefused} may replace it.

@@ -48,8 +48,8 @@ public final class OutboxRelay implements SmartLifecycle {
     }
 
     /**
-     * Has the relay poll the status of the refund with this key now, because it may have changed. An unknown key does nothing. Call it
-     * outside any transaction.
+     * Makes the relay process the refund with this key now: it retries a request that is waiting, or else reads the refund's status. An
+     * unknown key does nothing. Call it outside any transaction.
      */
     public void recheck(String key) {
         outbox.makeDue(key);

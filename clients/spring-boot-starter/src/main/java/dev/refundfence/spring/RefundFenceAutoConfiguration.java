@@ -1,18 +1,10 @@
 package dev.refundfence.spring;
 
-import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
-import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import io.temporal.client.WorkflowClient;
-import io.temporal.client.WorkflowClientOptions;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.util.Objects;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -30,7 +22,6 @@ import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
@@ -41,39 +32,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 @EnableConfigurationProperties(RefundFenceProperties.class)
 public final class RefundFenceAutoConfiguration {
 
-    private static final String OR_USE_HTTP = "; or, for HTTP, set refund-fence.url and no refund-fence.transport";
-
     @Bean
     @ConditionalOnMissingBean
     RefundClient refundFenceClient(RefundFenceProperties settings, ApplicationContext application) {
-        if (!settings.usesTemporal()) {
-            return httpClient(settings);
-        }
-        if (!ClassUtils.isPresent(
-                "dev.refundfence.workflow.contract.TemporalRefundClient", application.getClassLoader())) {
-            throw new IllegalStateException("add the dependency dev.refundfence:refund-fence-workflows" + OR_USE_HTTP);
-        }
-        return ThroughTemporal.client(application, settings);
-    }
-
-    private static RefundClient httpClient(RefundFenceProperties settings) {
-        try {
-            return new HttpRefundClient(
-                    URI.create(requireSetting(settings.url(), "url")),
-                    requireSetting(settings.caller(), "caller"),
-                    requireSetting(settings.secret(), "secret"),
-                    settings.timeout(),
-                    HttpClient.newHttpClient());
-        } catch (IllegalArgumentException wrong) {
-            throw new IllegalStateException("refund-fence.url, .caller or .secret: " + wrong.getMessage(), wrong);
-        }
-    }
-
-    private static <T> T requireSetting(@Nullable T value, String name) {
-        if (value == null) {
-            throw new IllegalStateException("set refund-fence." + name + ", or provide a RefundClient bean");
-        }
-        return value;
+        return RefundClients.create(settings, application);
     }
 
     @Bean
@@ -120,30 +82,6 @@ public final class RefundFenceAutoConfiguration {
     @Bean
     Refunds refundFenceRefunds(Outbox outbox, OutboxRelay relay) {
         return new Refunds(outbox, relay);
-    }
-
-    /** A class of its own, so that an application without Temporal's SDK never loads it. */
-    private static final class ThroughTemporal {
-
-        static RefundClient client(BeanFactory beans, RefundFenceProperties settings) {
-            WorkflowClient own = beans.getBeanProvider(WorkflowClient.class).getIfAvailable();
-            if (own == null) {
-                throw new IllegalStateException(
-                        "provide a WorkflowClient bean, as io.temporal:temporal-spring-boot-starter does with spring.temporal.connection.target"
-                                + OR_USE_HTTP);
-            }
-            WorkflowClientOptions options = WorkflowClientOptions.newBuilder(own.getOptions())
-                    .setNamespace(Objects.requireNonNullElse(
-                            settings.temporal().namespace(), own.getOptions().getNamespace()))
-                    .build();
-            return new TemporalRefundClient(
-                    WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options),
-                    URI.create(requireSetting(settings.url(), "url")),
-                    requireSetting(settings.caller(), "caller"),
-                    requireSetting(settings.secret(), "secret"),
-                    settings.timeout(),
-                    HttpClient.newHttpClient());
-        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -10,36 +10,32 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * there is a {@code RefundClient} bean.
  *
  * @param enabled Whether the starter is on. If false, it has no beans, creates no table and sends nothing.
- * @param transport How requests reach Refund Fence: {@code temporal} starts their workflows through the application's own
- *     {@code WorkflowClient} bean, and {@code http} uses {@code refund-fence.url}. By default it is {@code temporal}, unless that URL is set.
- * @param url The HTTP address of the refund service, such as {@code https://refunds.example}.
+ * @param url Required. The HTTP address of Refund Fence, such as {@code https://refunds.example}.
  * @param caller Required. This application's caller name at the refund service.
  * @param secret Required. This caller's signing secret.
+ * @param transport How refunds are requested: {@code http}, or {@code temporal} to start their workflows with the application's
+ *     {@code WorkflowClient} bean. Registration, status, outcomes and cancellation always use HTTP.
  * @param timeout How long one call may take, retries included.
- * @param temporal not read if requests go over HTTP
+ * @param temporal read only with the transport {@code temporal}
  * @param eventsSecret The secret that signs the service's event webhooks. With it and Spring MVC, {@code POST /refund-fence/events}
  *     receives them. Exempt that path from your login and CSRF check.
  */
 @ConfigurationProperties("refund-fence")
 record RefundFenceProperties(
         @DefaultValue("true") boolean enabled,
-        @Nullable Transport transport,
         // A String and not a URI, so that an unresolved placeholder does not fail a test that has a fake client.
         @Nullable String url,
         @Nullable String caller,
         @Nullable String secret,
+        @DefaultValue("http") Transport transport,
         @DefaultValue("8s") Duration timeout,
         @DefaultValue Temporal temporal,
         @Nullable String eventsSecret,
         @DefaultValue OutboxSettings outbox) {
 
     enum Transport {
-        TEMPORAL,
-        HTTP
-    }
-
-    boolean usesTemporal() {
-        return transport == null ? url == null : transport == Transport.TEMPORAL;
+        HTTP,
+        TEMPORAL
     }
 
     /**

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.boot.health.contributor.Status.UP;
 
 import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.core.Money;
 import dev.refundfence.services.Folders;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.grpc.Status;
@@ -17,8 +19,12 @@ import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -38,6 +44,17 @@ class AutoConfigurationTest {
                     RefundFenceAutoConfiguration.class))
             .withPropertyValues("refund-fence.outbox.threads=0");
 
+    @AutoClose("shutdownNow")
+    private final WorkflowServiceStubs connection =
+            WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                    .setTarget("127.0.0.1:1")
+                    .addApiKey(() -> {
+                        throw Status.UNAUTHENTICATED
+                                .withDescription("the shop's API key was asked for")
+                                .asRuntimeException();
+                    })
+                    .build());
+
     @Test
     void switched_off_it_has_no_beans_and_creates_no_table() {
         shop.withPropertyValues("refund-fence.enabled=false").run(context -> {
@@ -48,63 +65,60 @@ class AutoConfigurationTest {
     }
 
     @Test
-    void an_address_is_needed_only_without_a_client_bean() {
+    void client_bean_needs_no_properties() {
         shop.withBean(FakeRefundClient.class)
                 .withPropertyValues("refund-fence.url=${UNSET}", "refund-fence.transport=temporal")
                 .run(context -> assertThat(context).hasSingleBean(Refunds.class));
-        shop.withPropertyValues("refund-fence.url=${UNSET}")
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("refund-fence.url"));
     }
 
     @Test
-    void workflows_are_started_over_the_applications_own_connection() {
+    void http_is_the_default_transport() {
+        withWorkflowClient()
+                .run(context -> assertThat(context).getBean(RefundClient.class).isInstanceOf(HttpRefundClient.class));
+    }
 
-        WorkflowServiceStubs connection = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                .setTarget("127.0.0.1:1")
-                .addApiKey(() -> {
-                    throw Status.UNAUTHENTICATED
-                            .withDescription("the shop's API key was asked for")
-                            .asRuntimeException();
-                })
-                .build());
-        ApplicationContextRunner withTemporal =
-                signing().withBean(WorkflowClient.class, () -> WorkflowClient.newInstance(connection));
-        try {
-            withTemporal.withPropertyValues("refund-fence.timeout=1m").run(context -> {
-                assertThatThrownBy(() -> context.getBean(RefundClient.class).status("r-1"))
+    @Test
+    void temporal_transport_uses_the_applications_connection() {
+        var refund = new NewRefund("r-1", "order-1", new Money(3_000, "EUR"));
+
+        withWorkflowClient()
+                .withPropertyValues("refund-fence.transport=temporal", "refund-fence.timeout=1m")
+                .run(context -> assertThatThrownBy(() -> context.getBean(RefundClient.class).request(refund))
                         .isInstanceOf(NoAnswerException.class)
-                        .hasStackTraceContaining("the shop's API key was asked for");
-            });
-            withTemporal
-                    .withPropertyValues("refund-fence.url=http://127.0.0.1:1")
-                    .run(context ->
-                            assertThat(context).getBean(RefundClient.class).isInstanceOf(HttpRefundClient.class));
-            withTemporal
-                    .withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.transport=temporal")
-                    .run(context ->
-                            assertThat(context).getBean(RefundClient.class).isInstanceOf(TemporalRefundClient.class));
-        } finally {
-            connection.shutdownNow();
+                        .hasStackTraceContaining("the shop's API key was asked for"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            url=              | Set refund-fence.url to the HTTP address
+            caller=           | Set refund-fence.caller to
+            secret=           | Set refund-fence.secret to
+            url=${UNSET}      | refund-fence.url refers to ${UNSET}, which is not set
+            url=refunds:8080  | the address must be like https://host:port
+            """)
+    void bad_property_fails_startup(String property, String message) {
+        for (String transport : List.of("http", "temporal")) {
+            withWorkflowClient()
+                    .withPropertyValues("refund-fence.transport=" + transport, "refund-fence." + property)
+                    .run(context -> assertThat(context).getFailure().hasMessageContainingAll("refund-fence.", message));
         }
     }
 
     @Test
-    void without_a_way_to_refund_fence_the_start_names_both() {
-        signing()
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .hasMessageContainingAll("WorkflowClient bean", "refund-fence.url"));
-        signing()
-                .withClassLoader(new FilteredClassLoader(TemporalRefundClient.class))
-                .run(context -> assertThat(context)
-                        .getFailure()
-                        .hasMessageContainingAll("refund-fence-workflows", "refund-fence.url"));
+    void temporal_transport_names_what_it_lacks() {
+        ApplicationContextRunner temporal = configured().withPropertyValues("refund-fence.transport=temporal");
+
+        temporal.run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContainingAll("WorkflowClient bean", "spring.temporal.connection.target"));
+        temporal.withClassLoader(new FilteredClassLoader(TemporalRefundClient.class))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("refund-fence-workflows"));
     }
 
     @Test
     void the_shop_starts_and_stays_in_service_while_refund_fence_cannot_be_reached() {
-        signing()
-                .withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.timeout=50ms")
+        configured()
+                .withPropertyValues("refund-fence.timeout=50ms")
                 .run(context -> {
                     context.getBean(Outbox.class).addFeedIfMissing();
                     context.getBean(OutboxRelay.class).drain();
@@ -116,8 +130,12 @@ class AutoConfigurationTest {
                 });
     }
 
-    private ApplicationContextRunner signing() {
-        return shop.withPropertyValues("refund-fence.caller=shop", "refund-fence.secret=" + "s".repeat(32));
+    private ApplicationContextRunner configured() {
+        return shop.withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.caller=shop", "refund-fence.secret=" + "s".repeat(32));
+    }
+
+    private ApplicationContextRunner withWorkflowClient() {
+        return configured().withBean(WorkflowClient.class, () -> WorkflowClient.newInstance(connection));
     }
 
     @Test

@@ -8,6 +8,7 @@ import com.standardwebhooks.Webhook;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.TraceParent;
@@ -65,6 +66,7 @@ abstract class OutboxSuite {
     volatile FakeRefundClient service;
     private volatile Consumer<Refund> inListener;
     private volatile String traceOfRequest;
+    private volatile boolean isStatusUnreachable;
     private List<String> database;
     ConfigurableApplicationContext shop;
     private Refunds refunds;
@@ -86,6 +88,9 @@ abstract class OutboxSuite {
                     requests.add(method.getName());
                     if (method.getName().equals("request")) {
                         traceOfRequest = TraceParent.current();
+                    }
+                    if (method.getName().equals("status") && isStatusUnreachable) {
+                        throw new NoAnswerException("HTTP 502", null);
                     }
                     try {
                         return method.invoke(method.getDeclaringClass() == Object.class ? this : service, arguments);
@@ -138,6 +143,7 @@ abstract class OutboxSuite {
         calls.clear();
         requests.clear();
         service = new FakeRefundClient();
+        isStatusUnreachable = false;
         inListener = refund -> {};
         commit(() -> refunds.register(PAYMENT));
     }
@@ -473,6 +479,70 @@ abstract class OutboxSuite {
     }
 
     @Test
+    void rejected_request_backs_off_until_corrected() {
+        commit(() -> refunds.request("one", "pay", new Money(3_000, "USD")));
+
+        liveFor(Duration.ofMinutes(11));
+        assertThat(requests).filteredOn("request"::equals).hasSize(5);
+
+        request("one", 30);
+        processDueRows();
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void deferred_request_is_retried_hourly() {
+        commit(() -> refunds.request("one", "late", euros(30)));
+        processDueRows();
+        pass(Duration.ofDays(30));
+        requests.clear();
+
+        liveFor(Duration.ofMinutes(150));
+        assertThat(requests).filteredOn("request"::equals).hasSize(3);
+
+        service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
+        liveFor(Duration.ofHours(1));
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void recheck_skips_the_backoff() {
+        commit(() -> refunds.request("one", "late", euros(30)));
+        processDueRows();
+        service.register(new NewPayment("late", "stripe", "pi_late", euros(100)));
+
+        relay.recheck("one");
+        processDueRows();
+
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+    }
+
+    @Test
+    void wrong_secret_backs_off() {
+        processDueRows();
+        service.refuseCredentials(true);
+        request("one", 30);
+
+        liveFor(Duration.ofMinutes(11));
+
+        assertThat(requests).filteredOn("request"::equals).hasSize(5);
+    }
+
+    @Test
+    void unreadable_status_backs_off() {
+        isStatusUnreachable = true;
+        request("one", 30);
+
+        liveFor(Duration.ofMinutes(11));
+        assertThat(requests).filteredOn("request"::equals).hasSize(5);
+
+        isStatusUnreachable = false;
+        liveFor(Duration.ofHours(1));
+        assertThat(heard()).containsExactly("one SUCCEEDED");
+        assertThat(service.paidRefunds()).hasSize(1);
+    }
+
+    @Test
     void a_second_click_is_heard_as_failed_and_all_as_the_rest() {
         for (String click : List.of("first", "second")) {
             commit(() -> refunds.request(new NewRefund(click, PAYMENT, euros(30)).ifRefundableIs(euros(100))));
@@ -702,9 +772,11 @@ abstract class OutboxSuite {
         assertThat(problems()).hasSize(2).asString().doesNotContain("Miller");
 
         inListener = refund -> {};
+        requests.clear();
         relay.drain();
 
         assertThat(heard()).containsExactly("fine SUCCEEDED", "unwelcome SUCCEEDED");
+        assertThat(requests).doesNotContain("request");
     }
 
     @Test
@@ -861,7 +933,7 @@ abstract class OutboxSuite {
     }
 
     private void pass(Duration time) {
-        jdbc.update("UPDATE refund_outbox SET created_at = created_at - %1$d, due_at = due_at - %1$d"
+        jdbc.update("UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
                 .formatted(time.toMillis()));
     }
 

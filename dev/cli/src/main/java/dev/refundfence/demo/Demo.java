@@ -3,6 +3,7 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ExitStatus;
 import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Folders;
 import dev.refundfence.services.Progress;
@@ -12,7 +13,6 @@ import dev.refundfence.services.StackPlan;
 import dev.refundfence.services.StackState;
 import dev.refundfence.signature.Signer;
 import dev.refundfence.signature.SigningSecret;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
@@ -181,13 +181,9 @@ final class Demo implements Callable<Integer> {
     }
 
     private boolean runFaultDemo(Stack stack, @Nullable DemoFakeProvider fake, boolean leaveReviews, PrintStream out) {
-        List<RefundRequest> requests =
-                ExampleFile.refunds(
-                                Folders.home().resolve("examples/refunds.csv"),
-                                stack.caller().caller())
-                        .stream()
-                        .limit(refundCount())
-                        .toList();
+        List<NewRefund> requests = ExampleFile.refunds(Folders.home().resolve("examples/refunds.csv")).stream()
+                .limit(refundCount())
+                .toList();
         List<ShopPayment> payments = ExampleFile.payments(Folders.home().resolve("examples/refunds.csv"));
         if (fake != null) {
             out.println(

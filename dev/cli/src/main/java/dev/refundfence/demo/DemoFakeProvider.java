@@ -4,11 +4,12 @@ import static dev.refundfence.fake.FakeProvider.Fault.BAD_GATEWAY;
 import static dev.refundfence.fake.FakeProvider.Fault.REPLY_IS_LOST;
 import static dev.refundfence.fake.FakeProvider.Fault.WRONG_AMOUNT;
 
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackPlan;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -17,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -96,19 +96,13 @@ final class DemoFakeProvider implements FaultyProvider, AutoCloseable {
      * The example's refunds in euros. Equal refunds of one payment are made to differ by a cent, because Mollie refuses
      * the second of two equal refunds for an hour.
      */
-    static List<RefundRequest> inEuros(List<RefundRequest> examples) {
+    static List<NewRefund> inEuros(List<NewRefund> examples) {
         Map<List<Object>, Long> timesSeen = new HashMap<>();
-        List<RefundRequest> requests = new ArrayList<>();
-        for (RefundRequest request : examples) {
-            long earlier = timesSeen.merge(
-                            List.of(request.paymentId(), Objects.requireNonNull(request.amountMinor())), 1L, Long::sum)
-                    - 1;
-            requests.add(RefundRequest.of(
-                    request.caller(),
-                    request.operationKey(),
-                    request.paymentId(),
-                    Objects.requireNonNull(request.amountMinor()) - earlier,
-                    "EUR"));
+        List<NewRefund> requests = new ArrayList<>();
+        for (NewRefund request : examples) {
+            long minor = request.amount().minor();
+            long earlier = timesSeen.merge(List.of(request.paymentId(), minor), 1L, Long::sum) - 1;
+            requests.add(new NewRefund(request.key(), request.paymentId(), new Money(minor - earlier, "EUR")));
         }
         return requests;
     }

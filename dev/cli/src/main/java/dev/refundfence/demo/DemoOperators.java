@@ -1,16 +1,15 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.services.Stack;
 import dev.refundfence.services.StackOperators;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.support.BasicAuthenticationInterceptor;
@@ -22,9 +21,11 @@ import org.springframework.web.client.RestClient;
  */
 final class DemoOperators {
 
+    private final String caller;
     private final RestClient proposer;
 
     DemoOperators(Stack stack) {
+        caller = stack.caller().caller();
         proposer = clientFor(stack, stack.operators().second());
     }
 
@@ -63,28 +64,28 @@ final class DemoOperators {
      * If the refund is in review, proposes to record it as paid in full, and leaves the approval to the user. That needs the provider's id
      * of the refund, which at the ledger (the demo's provider) is the idempotency key that the application sent.
      */
-    void proposeConfirmingPaid(RefundRequest request) {
-        RefundKey key = new RefundKey(new Caller(request.caller()), new OperationKey(request.operationKey()));
+    void proposeConfirmingPaid(NewRefund request) {
+        RefundKey key = new RefundKey(new Caller(caller), new OperationKey(request.key()));
         String refundId = ProviderKey.derive(key, ProviderKey.MAX_LENGTH).value();
         Map<String, Object> resolution = Map.of(
                 "resolution", "confirm_succeeded",
                 "provider_refund_id", refundId,
-                "moved_minor", Objects.requireNonNull(request.amountMinor()),
+                "moved_minor", request.amount().minor(),
                 "evidence", "the ledger's statement",
                 "reason", "the full amount was paid; only the answer was wrong");
         openReviews().stream()
-                .filter(review -> review.operation_key().equals(request.operationKey()))
+                .filter(review -> review.operation_key().equals(request.key()))
                 .forEach(review -> proposeResolution(review, resolution).toBodilessEntity());
     }
 
     /** Restarts the refund's workflow, which is safe in any state. */
-    void restartWorkflow(RefundRequest request) {
+    void restartWorkflow(NewRefund request) {
         post(
                         proposer,
                         "/refunds/{caller}/{key}/restart-workflow",
                         Map.of("reason", "no progress"),
-                        request.caller(),
-                        request.operationKey())
+                        caller,
+                        request.key())
                 .toBodilessEntity();
     }
 

@@ -1,15 +1,17 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.csv.CsvFile;
 import dev.refundfence.csv.CsvRow;
 import dev.refundfence.csv.TextFiles;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 
 /** Reads a CSV file such as {@code examples/refunds.csv}, where a line has a refund and may have the details of the refunded payment. */
 final class ExampleFile {
@@ -50,21 +52,14 @@ final class ExampleFile {
                 .toList();
     }
 
-    static List<RefundRequest> refunds(Path file, String caller) {
+    static List<NewRefund> refunds(Path file) {
         return read(file).stream()
-                .map(line -> new RefundRequest(
-                        caller,
+                .map(line -> new NewRefund(
                         line.text("operation_key"),
                         line.text("payment_id"),
-                        line.minorUnits("amount_minor"),
-                        line.text("currency"),
+                        new Money(line.minorUnits("amount_minor"), line.text("currency")),
                         line.text("reason"),
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null))
+                        Map.of()))
                 .toList();
     }
 

@@ -3,11 +3,11 @@ package dev.refundfence.demo;
 import dev.refundfence.app.cli.ProgressDisplay;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewPayment;
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Iterator;
@@ -39,16 +39,16 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
      *
      * @param shopPayments all payments of the shop; only those that {@code requests} refer to are captured
      */
-    boolean run(List<RefundRequest> requests, List<ShopPayment> shopPayments) {
+    boolean run(List<NewRefund> requests, List<ShopPayment> shopPayments) {
         return run(requests, shopPayments, payments -> FaultScenario.all(requests, payments, provider.hasLookUp()));
     }
 
     /** Like the other {@code run}, with the faults that {@code plan} chooses for the payments. */
     boolean run(
-            List<RefundRequest> requests,
+            List<NewRefund> requests,
             List<ShopPayment> shopPayments,
             Function<List<ShopPayment>, List<FaultScenario>> plan) {
-        Set<String> wanted = requests.stream().map(RefundRequest::paymentId).collect(Collectors.toSet());
+        Set<String> wanted = requests.stream().map(NewRefund::paymentId).collect(Collectors.toSet());
         List<ShopPayment> payments = shopPayments.stream()
                 .filter(payment -> wanted.contains(payment.paymentId()))
                 .toList();
@@ -103,20 +103,13 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         register(payments);
         provider.setFaultScenarios(
                 payments.stream().map(FaultScenario::causingReview).toList());
-        List<RefundRequest> requests = payments.stream()
-                .map(payment -> new RefundRequest(
-                        stack.caller().caller(),
+        List<NewRefund> requests = payments.stream()
+                .map(payment -> new NewRefund(
                         payment.paymentId().replace("pay", "refund"),
                         payment.paymentId(),
-                        payment.capturedMinor(),
-                        payment.currency(),
+                        new Money(payment.capturedMinor(), payment.currency()),
                         "arrived damaged",
-                        null,
-                        null,
-                        null,
-                        null,
-                        null,
-                        null))
+                        Map.of()))
                 .toList();
         submit(requests, () -> {});
         DemoOperators operators = new DemoOperators(stack);
@@ -142,7 +135,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
         }
     }
 
-    private RefundSubmitter.Result submit(List<RefundRequest> requests, Runnable atHalfWay) {
+    private RefundSubmitter.Result submit(List<NewRefund> requests, Runnable atHalfWay) {
         try (RefundSubmitter submitter = new RefundSubmitter(stack)) {
             return submitter.submit(requests, atHalfWay);
         }
@@ -166,7 +159,7 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
      * Waits until all accepted refunds have ended, and at least {@code returned} of them have failed or were sent back by the bank, or
      * until {@link #TIME_LIMIT}. Meanwhile it plays the operators who decide manual reviews.
      */
-    private void decideReviewsUntilAllEnded(ApplicationTables tables, List<RefundRequest> accepted, long returned) {
+    private void decideReviewsUntilAllEnded(ApplicationTables tables, List<NewRefund> accepted, long returned) {
         DemoOperators operators = new DemoOperators(stack);
         long deadline = System.nanoTime() + TIME_LIMIT.toNanos();
         long stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();

@@ -1,7 +1,7 @@
 package dev.refundfence.demo;
 
+import dev.refundfence.client.NewRefund;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +29,7 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     }
 
     /** The demo's scenarios. Some hit every n-th request; the others each hit one of {@code payments}. */
-    static List<FaultScenario> all(List<RefundRequest> requests, List<ShopPayment> payments, boolean hasLookUp) {
+    static List<FaultScenario> all(List<NewRefund> requests, List<ShopPayment> payments, boolean hasLookUp) {
         List<FaultScenario> scenarios = new ArrayList<>(List.of(
                 new FaultScenario(Map.of("do", "cut_reply", "every", 10), "replies cut after the money moved"),
                 new FaultScenario(
@@ -81,9 +81,9 @@ record FaultScenario(List<Map<String, Object>> faults, String description) {
     }
 
     /** The provider's ids of the payments with exactly one refund, so that a fault for such a payment affects only that refund. */
-    private static List<String> paymentsWithOneRefund(List<RefundRequest> requests, List<ShopPayment> payments) {
+    private static List<String> paymentsWithOneRefund(List<NewRefund> requests, List<ShopPayment> payments) {
         Map<String, Long> refunds = requests.stream()
-                .collect(Collectors.groupingBy(RefundRequest::paymentId, HashMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(NewRefund::paymentId, HashMap::new, Collectors.counting()));
         return payments.stream()
                 .filter(payment -> refunds.getOrDefault(payment.paymentId(), 0L) == 1)
                 .map(ShopPayment::idAtProvider)

@@ -5,9 +5,7 @@ import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
-import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
@@ -18,7 +16,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -38,13 +35,13 @@ final class RefundSubmitter implements AutoCloseable {
     private static final int MAX_TRIES = 120;
 
     /** {@code refusals}: for each request that was not accepted, its key and the reason, ready to print. */
-    record Result(List<RefundRequest> accepted, List<String> refusals) {
+    record Result(List<NewRefund> accepted, List<String> refusals) {
 
         Map<String, RefundTotal> totalsByPayment() {
             Map<String, RefundTotal> asked = new HashMap<>();
             accepted.forEach(request -> asked.merge(
                     request.paymentId(),
-                    RefundTotal.ZERO.plusRefund(Objects.requireNonNull(request.amountMinor())),
+                    RefundTotal.ZERO.plusRefund(request.amount().minor()),
                     RefundTotal::plus));
             return asked;
         }
@@ -76,8 +73,8 @@ final class RefundSubmitter implements AutoCloseable {
      * Submits all requests. {@code atHalfWay} runs on another thread once half of them have a response, and has ended
      * when this returns.
      */
-    Result submit(List<RefundRequest> requests, Runnable atHalfWay) {
-        Queue<RefundRequest> accepted = new ConcurrentLinkedQueue<>();
+    Result submit(List<NewRefund> requests, Runnable atHalfWay) {
+        Queue<NewRefund> accepted = new ConcurrentLinkedQueue<>();
         Queue<String> refusals = new ConcurrentLinkedQueue<>();
         AtomicInteger answered = new AtomicInteger();
         int halfWay = Math.max(1, requests.size() / 2);
@@ -89,7 +86,7 @@ final class RefundSubmitter implements AutoCloseable {
                     .map(request -> shop.submit(() -> {
                         refusalReason(requestWithRetries(request, halfWayTask))
                                 .ifPresentOrElse(
-                                        reason -> refusals.add(request.operationKey() + ": " + reason),
+                                        reason -> refusals.add(request.key() + ": " + reason),
                                         () -> accepted.add(request));
                         bar.step();
                         if (answered.incrementAndGet() == halfWay) {
@@ -115,7 +112,7 @@ final class RefundSubmitter implements AutoCloseable {
         };
     }
 
-    private Acceptance requestWithRetries(RefundRequest request, Future<?> halfWayTask) {
+    private Acceptance requestWithRetries(NewRefund request, Future<?> halfWayTask) {
         for (int tries = 1; ; tries++) {
             // Fails at once if the half-way action (the application's restart) has failed; a time-out would hide why.
             if (halfWayTask.state() == Future.State.FAILED) {
@@ -123,11 +120,7 @@ final class RefundSubmitter implements AutoCloseable {
                         "the action half way through the requests failed", halfWayTask.exceptionNow());
             }
             try {
-                Money amount = new Money(Objects.requireNonNull(request.amountMinor()), request.currency());
-                return client.request(
-                        new NewRefund(request.operationKey(), request.paymentId(), amount, request.reason(), Map.of()));
-            } catch (IllegalArgumentException malformed) {
-                return new Acceptance.Refused("body_invalid", String.valueOf(malformed.getMessage()));
+                return client.request(request);
             } catch (NoAnswerException e) {
                 // The request may or may not have been accepted, so it is repeated with the same key.
                 if (tries == MAX_TRIES) {

@@ -3,11 +3,12 @@ package dev.refundfence.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.client.NewRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.fake.FakeProvider;
 import dev.refundfence.services.Progress;
 import dev.refundfence.services.Stack;
-import dev.refundfence.workflow.contract.RefundRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +88,8 @@ class FakeProviderDemoIT {
             List<ShopPayment> payments = shop.convertPayments(IntStream.range(0, REFUNDS)
                     .mapToObj(number -> new ShopPayment("pay-" + number, "", "", 10_000, "EUR"))
                     .toList());
-            List<RefundRequest> requests = payments.stream()
-                    .map(paid -> RefundRequest.of(
-                            stack.caller().caller(), "re-" + paid.paymentId(), paid.paymentId(), 3_000, "EUR"))
+            List<NewRefund> requests = payments.stream()
+                    .map(paid -> new NewRefund("re-" + paid.paymentId(), paid.paymentId(), new Money(3_000, "EUR")))
                     .toList();
             var lost = new FaultScenario(List.of(Map.of("do", "cut_reply", "every", 5)), "replies lost at " + provider);
 

@@ -1,0 +1,81 @@
+package dev.refundfence.spring;
+
+import dev.refundfence.client.HttpRefundClient;
+import dev.refundfence.client.RefundClient;
+import dev.refundfence.workflow.contract.TemporalRefundClient;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.ClassUtils;
+
+/** Creates the {@link RefundClient} that the properties describe. */
+final class RefundClients {
+
+    private static final String TEMPORAL_CLIENT = "dev.refundfence.workflow.contract.TemporalRefundClient";
+
+    private RefundClients() {}
+
+    /** Throws {@link IllegalStateException}, with the property and the fix, if a property is missing or malformed. */
+    static RefundClient create(RefundFenceProperties settings, ApplicationContext application) {
+        String url = require(
+                settings.url(), "refund-fence.url", "the HTTP address of Refund Fence, which both transports need");
+        String caller = require(settings.caller(), "refund-fence.caller", "this application's name at Refund Fence");
+        String secret = require(settings.secret(), "refund-fence.secret", "this application's signing secret");
+        try {
+            URI address = URI.create(url);
+            HttpClient http = HttpClient.newHttpClient();
+            if (settings.transport() == RefundFenceProperties.Transport.HTTP) {
+                return new HttpRefundClient(address, caller, secret, settings.timeout(), http);
+            }
+            if (!ClassUtils.isPresent(TEMPORAL_CLIENT, application.getClassLoader())) {
+                throw new IllegalStateException("refund-fence.transport=temporal needs the dependency"
+                        + " dev.refundfence:refund-fence-workflows. Add it, or set refund-fence.transport=http");
+            }
+            return ThroughTemporal.create(settings, application, address, caller, secret, http);
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalStateException(
+                    "Check refund-fence.url, refund-fence.caller and refund-fence.secret: " + malformed.getMessage(),
+                    malformed);
+        }
+    }
+
+    private static String require(@Nullable String value, String property, String meaning) {
+        if (value == null || value.isBlank()) {
+            throw new IllegalStateException("Set " + property + " to " + meaning);
+        }
+        // Spring Boot binds a placeholder as text if it cannot resolve it.
+        if (value.matches("\\$\\{[\\w.-]+}")) {
+            throw new IllegalStateException(property + " refers to " + value + ", which is not set. Set it to " + meaning);
+        }
+        return value;
+    }
+
+    /** A class of its own, so that an application without Temporal's SDK never loads it. */
+    private static final class ThroughTemporal {
+
+        static RefundClient create(
+                RefundFenceProperties settings,
+                ApplicationContext application,
+                URI address,
+                String caller,
+                String secret,
+                HttpClient http) {
+            WorkflowClient own = application.getBeanProvider(WorkflowClient.class).getIfAvailable();
+            if (own == null) {
+                throw new IllegalStateException("refund-fence.transport=temporal needs a WorkflowClient bean."
+                        + " Add io.temporal:temporal-spring-boot-starter and set spring.temporal.connection.target,"
+                        + " or set refund-fence.transport=http");
+            }
+            WorkflowClientOptions options = WorkflowClientOptions.newBuilder(own.getOptions())
+                    .setNamespace(Objects.requireNonNullElse(
+                            settings.temporal().namespace(), own.getOptions().getNamespace()))
+                    .build();
+            WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
+            return new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
+        }
+    }
+}
