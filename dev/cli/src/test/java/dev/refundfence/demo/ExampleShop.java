@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 /** The example order service in a process of its own. {@code -Dshop.java} names another JVM for it, such as that of Java 17. */
 final class ExampleShop implements AutoCloseable {
 
-    /** Longer than the five minutes that the shop's outbox may wait before it retries a row. */
+    /** Longer than the five minutes that the shop's outbox may wait after an outage. */
     private static final Duration PATIENCE = Duration.ofMinutes(12);
 
     /** With no items, the shop's own insert fails after the refund was requested. */
