@@ -114,7 +114,8 @@ final class Delivery {
         }
     }
 
-    // The listeners get only what client.status() returns, never the result of client.request(). Anyone who can write to
+    // The listeners get only what client.status() returns, never the result of client.request(). Anyone who can write
+    // to
     // Temporal's namespace can forge a rejection, which could make the application pay the customer again.
     private void sendRefundRequest(Claim claim, NewRefund request) {
         Acceptance answer;

@@ -49,7 +49,8 @@ final class RefundClients {
         }
         // Spring Boot binds a placeholder as text if it cannot resolve it.
         if (value.matches("\\$\\{[\\w.-]+}")) {
-            throw new IllegalStateException(property + " refers to " + value + ", which is not set. Set it to " + meaning);
+            throw new IllegalStateException(
+                    property + " refers to " + value + ", which is not set. Set it to " + meaning);
         }
         return value;
     }
@@ -64,7 +65,8 @@ final class RefundClients {
                 String caller,
                 String secret,
                 HttpClient http) {
-            WorkflowClient own = application.getBeanProvider(WorkflowClient.class).getIfAvailable();
+            WorkflowClient own =
+                    application.getBeanProvider(WorkflowClient.class).getIfAvailable();
             if (own == null) {
                 throw new IllegalStateException("refund-fence.transport=temporal needs a WorkflowClient bean."
                         + " Add io.temporal:temporal-spring-boot-starter and set spring.temporal.connection.target,"

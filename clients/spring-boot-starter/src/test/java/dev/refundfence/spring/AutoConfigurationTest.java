@@ -83,7 +83,8 @@ class AutoConfigurationTest {
 
         withWorkflowClient()
                 .withPropertyValues("refund-fence.transport=temporal", "refund-fence.timeout=1m")
-                .run(context -> assertThatThrownBy(() -> context.getBean(RefundClient.class).request(refund))
+                .run(context -> assertThatThrownBy(
+                                () -> context.getBean(RefundClient.class).request(refund))
                         .isInstanceOf(NoAnswerException.class)
                         .hasStackTraceContaining("the shop's API key was asked for"));
     }
@@ -117,21 +118,22 @@ class AutoConfigurationTest {
 
     @Test
     void the_shop_starts_and_stays_in_service_while_refund_fence_cannot_be_reached() {
-        configured()
-                .withPropertyValues("refund-fence.timeout=50ms")
-                .run(context -> {
-                    context.getBean(Outbox.class).addFeedIfMissing();
-                    context.getBean(OutboxRelay.class).drain();
+        configured().withPropertyValues("refund-fence.timeout=50ms").run(context -> {
+            context.getBean(Outbox.class).addFeedIfMissing();
+            context.getBean(OutboxRelay.class).drain();
 
-                    var health = context.getBean(HealthIndicator.class).health().getStatus();
-                    assertThat(health.getCode()).isEqualTo("UNDELIVERED");
-                    assertThat(StatusAggregator.getDefault().getAggregateStatus(health, UP))
-                            .isEqualTo(UP);
-                });
+            var health = context.getBean(HealthIndicator.class).health().getStatus();
+            assertThat(health.getCode()).isEqualTo("UNDELIVERED");
+            assertThat(StatusAggregator.getDefault().getAggregateStatus(health, UP))
+                    .isEqualTo(UP);
+        });
     }
 
     private ApplicationContextRunner configured() {
-        return shop.withPropertyValues("refund-fence.url=http://127.0.0.1:1", "refund-fence.caller=shop", "refund-fence.secret=" + "s".repeat(32));
+        return shop.withPropertyValues(
+                "refund-fence.url=http://127.0.0.1:1",
+                "refund-fence.caller=shop",
+                "refund-fence.secret=" + "s".repeat(32));
     }
 
     private ApplicationContextRunner withWorkflowClient() {

@@ -933,8 +933,9 @@ abstract class OutboxSuite {
     }
 
     private void pass(Duration time) {
-        jdbc.update("UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
-                .formatted(time.toMillis()));
+        jdbc.update(
+                "UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
+                        .formatted(time.toMillis()));
     }
 
     private void age(String column, Duration by) {

@@ -96,7 +96,8 @@ class StarterRunsIT {
         shop.inTransaction(refunds -> {
             refunds.register(inEuros);
             refunds.request("currency", "currency", new Money(AMOUNT.minor(), "USD"));
-            refunds.request(new NewRefund("provider", new NewPayment("provider", "strype", "pi_provider", AMOUNT), AMOUNT));
+            refunds.request(
+                    new NewRefund("provider", new NewPayment("provider", "strype", "pi_provider", AMOUNT), AMOUNT));
             refunds.request("unregistered", "unregistered", AMOUNT);
         });
         await(() -> count("problem IS NOT NULL") == keys.size());
@@ -139,8 +140,10 @@ class StarterRunsIT {
     /** Ages the outbox's rows, and waits until the relay has sent the requests and read the feed, if they have become due. */
     private static void advanceClock(Duration time) {
         awaitIdleRelay();
-        shop.database().update("UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
-                .formatted(time.toMillis()));
+        shop.database()
+                .update(
+                        "UPDATE refund_outbox SET created_at = created_at - %1$d, waiting_since = waiting_since - %1$d, due_at = due_at - %1$d"
+                                .formatted(time.toMillis()));
         awaitIdleRelay();
     }
 
