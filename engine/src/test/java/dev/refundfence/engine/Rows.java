@@ -221,8 +221,10 @@ public final class Rows {
                 + "' IN (payment_id, provider_account)");
     }
 
+    /** Makes the refund due, also for the dispatcher. An admission keeps its deadline. */
     public void isDue(long jobId) {
-        changeTime(jobId, REFUND_JOBS.NEXT_RUN_AT, "UTC_TIMESTAMP(6) - INTERVAL 1 SECOND");
+        execute("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND,"
+                + " wake_at = IF(lane = 'admitted', wake_at, NULL) WHERE id = " + jobId);
     }
 
     /** {@code expression}: SQL of a time. */

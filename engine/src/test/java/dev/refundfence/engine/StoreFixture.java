@@ -22,7 +22,6 @@ import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.fence.rules.Decision;
-import dev.refundfence.engine.fence.rules.Decision.Explanation;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.AloneLimits;
@@ -384,7 +383,7 @@ public final class StoreFixture implements AutoCloseable {
     }
 
     public ExpectedVersion toReview(Fence fence) {
-        write(fence, new Decision.ManualReview(ReviewReason.OUTCOME_UNKNOWN, Explanation.because("nobody knows")));
+        writes.forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
         rows.sendsWereBegun(fence.jobId(), "2 HOUR");
         return seen(fence, RefundState.MANUAL_REVIEW);
     }

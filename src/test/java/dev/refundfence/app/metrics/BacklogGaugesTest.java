@@ -38,7 +38,7 @@ class BacklogGaugesTest {
 
     private Fence inReview(ReviewReason reason) {
         Fence fence = scene.sending();
-        scene.forced.review(fence, reason);
+        scene.writes.forceReview(fence, reason);
         return fence;
     }
 

@@ -13,6 +13,7 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.ProviderOutcome.Succeeded;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.StopReason;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import java.time.Duration;
 import java.util.List;
@@ -85,9 +86,21 @@ class RefundMetricsTest {
     }
 
     @Test
+    void changed_verdict_is_not_counted() {
+        Fence fence = scene.sending();
+        scene.heard(fence, NextAction.SEND, new Succeeded("pr-1"));
+
+        assertThat(scene.writes.fenced().write(fence, Verdict.RESCHEDULE).newVerdict())
+                .isEqualTo(Verdict.COMPLETE);
+
+        assertThat(blocked("write")).isZero();
+        assertThat(scene.registry.find("refund.time.to.close").timer()).isNull();
+    }
+
+    @Test
     void stopped_send_is_counted_by_its_reason() {
         Fence first = scene.sending();
-        scene.forced.write(
+        scene.writes.force(
                 first, new Decision.Reschedule(NextAction.SEND, Duration.ZERO, Explanation.because("no answer")));
         scene.change(first.jobId(), "first_sent_at = first_sent_at - INTERVAL 11 YEAR");
 

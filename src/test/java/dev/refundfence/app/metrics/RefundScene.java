@@ -21,7 +21,6 @@ import dev.refundfence.engine.dispatch.PermitBalances;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.inbox.OutflowLookUps;
@@ -69,7 +68,6 @@ public final class RefundScene {
     final FencedCalls calls = new FencedCalls(
             transactions, provider -> LedgerContract.DEFAULT, provider -> "default", Duration.ofSeconds(30));
     final ClosingSteps writes = new ClosingSteps(transactions, "worker-1", provider -> LedgerContract.DEFAULT);
-    final ForcedWrites forced = new ForcedWrites(writes);
     public final PermitBalances balances = new PermitBalances();
     public final Admissions admissions = new Admissions(
             transactions,

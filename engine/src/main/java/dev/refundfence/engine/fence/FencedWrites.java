@@ -121,7 +121,10 @@ public final class FencedWrites {
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
         }
-        // Compared only now, because applying a decision can still turn it into a review: see the caller.
+        // Compare last, because only the write finds out that the provider's refund id belongs to another refund, which
+        // changes the verdict to a review. If we compared first, "complete" would then answer "manualReview", which
+        // would answer
+        // "complete", forever.
         if (decision.verdict() != expected) {
             return TransactionResult.rollBack(WriteAnswer.verdictChanged(decision.verdict()));
         }

@@ -490,7 +490,7 @@ class SellersTest {
     private void makeAllDue() {
         for (int round = 0; round < 2; round++) {
             store.rows.execute(
-                    "UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6), not_before = NULL WHERE state = 'ready'");
+                    "UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6), wake_at = NULL, not_before = NULL WHERE state = 'ready'");
             fixture.runAndSend();
         }
     }

@@ -300,6 +300,8 @@ class AdmissionsTest {
     void an_admission_that_has_run_out_grants_no_claim_so_no_burst_follows_a_long_stall() {
         long job = store.accepted();
         admitted();
+        // With spare permits, the claim would skip the queue.
+        balances.add(LEDGER, -balances.balanceOf(LEDGER));
 
         store.rows.changeTime(job, REFUND_JOBS.WAKE_AT, "UTC_TIMESTAMP(6)");
 

@@ -3,6 +3,7 @@ package dev.refundfence.engine.fence;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.fence.rules.Decision;
 import dev.refundfence.provider.ProviderContract;
+import dev.refundfence.provider.ReviewReason;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
@@ -15,6 +16,7 @@ public record ClosingSteps(FencedWrites fenced) {
         this(new FencedWrites(transactions, worker, contracts));
     }
 
+    /** Runs {@code step} for the first verdict, and again for each new verdict that it returns. */
     public static WriteAnswer follow(Verdict first, Function<Verdict, WriteAnswer> step) {
         WriteAnswer answer = step.apply(first);
         return answer.newVerdict() == null ? answer : follow(answer.newVerdict(), step);
@@ -28,5 +30,9 @@ public record ClosingSteps(FencedWrites fenced) {
     /** Writes this decision, whatever the evidence says. */
     public WriteAnswer force(Fence fence, Decision decision) {
         return follow(decision.verdict(), verdict -> fenced.write(fence, verdict, (refund, contract) -> decision));
+    }
+
+    public void forceReview(Fence fence, ReviewReason reason) {
+        force(fence, new Decision.ManualReview(reason, Decision.Explanation.because("nobody knows")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.engine.intake;
 
+import static dev.refundfence.engine.schema.Tables.OPERATOR_ACTIONS;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
 import static dev.refundfence.refund.ClaimAnswer.Result.CLOSED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -133,6 +134,48 @@ class CancellationsTest {
         long job = store.inReview().jobId();
 
         assertThat(store.cancels.cancelAsOperator(key(job), "ann")).isInstanceOf(AlreadyBegun.class);
+    }
+
+    @Test
+    void workflow_cancel_is_audited_once() {
+        long job = store.accepted();
+
+        assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);
+        assertThat(store.cancels.cancelFromWorkflow(key(job))).isInstanceOf(Cancelled.class);
+
+        assertThat(auditLog(job)).containsExactly("Temporal user: cancel_refund");
+        assertThat(store.rows.transitions(job).getLast().getActor()).isEqualTo("Temporal user");
+        assertThat(store.rows.events(job)).containsExactly("refund.accepted", "refund.cancelled");
+    }
+
+    @Test
+    void workflow_needs_no_signal_for_its_own_cancel() {
+        long job = store.accepted();
+
+        store.cancels.cancelFromWorkflow(key(job));
+
+        assertThat(store.rows.job(job).getDueAt()).isNull();
+    }
+
+    @Test
+    void workflow_cancel_is_too_late_after_a_send() {
+        long sending = store.sending().jobId();
+        long paid = store.closedAsSucceeded().jobId();
+        RefundJobsRecord before = store.rows.job(sending);
+
+        assertThat(store.cancels.cancelFromWorkflow(key(sending))).isInstanceOf(AlreadyBegun.class);
+        assertThat(store.cancels.cancelFromWorkflow(key(paid))).isInstanceOf(Closed.class);
+
+        assertThat(store.rows.job(sending)).isEqualTo(before);
+        assertThat(auditLog(sending)).isEmpty();
+        assertThat(auditLog(paid)).isEmpty();
+    }
+
+    private static List<String> auditLog(long job) {
+        String operationKey = key(job).operationKey().value();
+        return store.transactions.read(sql -> sql.selectFrom(OPERATOR_ACTIONS)
+                .where(OPERATOR_ACTIONS.OPERATION_KEY.eq(operationKey))
+                .fetch(row -> row.getOperator() + ": " + row.getAction()));
     }
 
     @RepeatedTest(5)

@@ -30,7 +30,6 @@ import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
-import dev.refundfence.engine.fence.ForcedWrites;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.intake.AloneLimits;
@@ -355,8 +354,8 @@ final class ReviewApiFixture implements AutoCloseable {
                 .fence();
         StoreFixture.begin(
                 new FencedCalls(transactions, ReviewApiFixture::contract, provider -> "default", lease), fence, call);
-        new ForcedWrites(new ClosingSteps(transactions, "w", ReviewApiFixture::contract))
-                .review(fence, ReviewReason.OUTCOME_UNKNOWN);
+        new ClosingSteps(transactions, "w", ReviewApiFixture::contract)
+                .forceReview(fence, ReviewReason.OUTCOME_UNKNOWN);
         sendsWereBegun(jobId, "2 HOUR");
     }
 

@@ -1,0 +1,77 @@
+package dev.refundfence.engine.dispatch;
+
+import static dev.refundfence.engine.StoreFixture.LEDGER;
+import static dev.refundfence.refund.ClaimAnswer.Result.CLAIMED;
+import static dev.refundfence.refund.ClaimAnswer.Result.PAUSED;
+import static dev.refundfence.refund.ClaimAnswer.Result.QUEUED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.ValidRefundRequest;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A claim takes its own permits if the dispatcher's last round has left nothing queued. */
+@Tag("service")
+class SkipQueueTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final PermitBalances balances = new PermitBalances();
+    private final Admissions admissions = StoreFixture.admissions(store.transactions, balances);
+
+    @Test
+    void claim_skips_an_empty_queue() {
+        admissions.admitDueWork();
+        double before = balances.balanceOf(LEDGER);
+
+        ClaimAnswer answer = claim(store.accepted());
+
+        assertThat(answer.result()).isEqualTo(CLAIMED);
+        assertThat(answer.permits().count()).isPositive();
+        assertThat(balances.balanceOf(LEDGER))
+                .isEqualTo(before - answer.permits().count());
+    }
+
+    @Test
+    void claim_waits_behind_a_backlog() {
+        store.rows.execute("INSERT INTO provider_controls (provider, requests_per_second, changed_by, changed_at)"
+                + " VALUES ('ledger', 0.01, 'test', UTC_TIMESTAMP(6))");
+        store.accepted();
+        store.accepted();
+        assertThat(admissions.admitDueWork()).hasSize(1);
+        balances.add(LEDGER, 10);
+
+        assertThat(claim(store.accepted()).result()).isEqualTo(QUEUED);
+        assertThat(balances.balanceOf(LEDGER)).isEqualTo(10);
+    }
+
+    @Test
+    void claim_without_permits_joins_the_queue_at_once() {
+        admissions.admitDueWork();
+        balances.add(LEDGER, -balances.balanceOf(LEDGER));
+        ValidRefundRequest request = StoreFixture.request(store.payment(), 1_500);
+        store.acceptances.withoutWorkflowStart().accept(request);
+        long job = store.rows.jobId(request.key());
+
+        assertThat(claim(job).result()).isEqualTo(QUEUED);
+        assertThat(store.rows.job(job).getDueAt()).isEqualTo(store.rows.job(job).getNextRunAt());
+    }
+
+    @Test
+    void rejected_claim_takes_no_permits() {
+        admissions.admitDueWork();
+        double before = balances.balanceOf(LEDGER);
+        store.rows.pauseSends("maintenance");
+
+        assertThat(claim(store.accepted()).result()).isEqualTo(PAUSED);
+        assertThat(balances.balanceOf(LEDGER)).isEqualTo(before);
+    }
+
+    private ClaimAnswer claim(long job) {
+        return store.claims.claim(store.rows.key(job), UUID.randomUUID(), admissions);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.refundfence.engine.fence;
+
+import static dev.refundfence.core.NextAction.SEND;
+import static dev.refundfence.refund.WriteAnswer.Result.ALREADY_APPLIED;
+import static dev.refundfence.refund.WriteAnswer.Result.APPLIED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.Reports;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.db.MetricEvent;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.schema.DefaultSchema;
+import dev.refundfence.provider.Dispute;
+import dev.refundfence.provider.ProviderOutcome;
+import dev.refundfence.provider.ProviderOutcome.Declined;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Pending;
+import dev.refundfence.provider.ProviderOutcome.Succeeded;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each closing step writes only what its name says. */
+@Tag("service")
+class ChangedVerdictTest {
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    private final List<MetricEvent> metrics = new ArrayList<>();
+    private final FencedWrites writes =
+            new FencedWrites(new Transactions(store.pool, metrics::add), "worker", StoreFixture::contract);
+
+    @ParameterizedTest
+    @CsvSource({
+        "COMPLETE, SUCCEEDED",
+        "RESCHEDULE, READY",
+        "FAIL, FAILED",
+        "PAID_ANOTHER_WAY, PAID_ANOTHER_WAY",
+        "MANUAL_REVIEW, MANUAL_REVIEW"
+    })
+    void only_the_matching_step_writes(Verdict verdict, RefundState state) {
+        Fence fence = claimThatCallsFor(verdict);
+
+        assertOtherStepsWriteNothing(fence, verdict);
+
+        WriteAnswer answer = writes.write(fence, verdict);
+        assertThat(answer.result()).isEqualTo(APPLIED);
+        assertThat(answer.refund().state()).isEqualTo(state);
+
+        // After a Reset, the workflow may run any step for a claim that has ended.
+        assertOtherStepsWriteNothing(fence, verdict);
+        assertThat(writes.write(fence, verdict).result()).isEqualTo(ALREADY_APPLIED);
+    }
+
+    @Test
+    void webhook_turns_fail_into_complete() {
+        Fence fence = claimThatCallsFor(Verdict.FAIL);
+        assertThat(writes.preview(fence)).isEqualTo(Verdict.FAIL);
+
+        store.evidenceArrived(fence.jobId(), StoreFixture.succeeded(fence), true);
+
+        assertOtherStepsWriteNothing(fence, Verdict.COMPLETE);
+        assertThat(writes.write(fence, Verdict.COMPLETE).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+    }
+
+    // If manualReview answered "complete" here, the workflow would alternate between the two steps forever.
+    @Test
+    void all_steps_agree_on_review_for_a_taken_provider_id() {
+        store.conclude(store.held(), SEND, new Succeeded("pr-taken"));
+        Fence fence = answered(new Succeeded("pr-taken"));
+
+        assertOtherStepsWriteNothing(fence, Verdict.MANUAL_REVIEW);
+        assertThat(writes.write(fence, Verdict.MANUAL_REVIEW).result()).isEqualTo(APPLIED);
+    }
+
+    private void assertOtherStepsWriteNothing(Fence fence, Verdict verdict) {
+        List<String> before = allRows();
+        WriteAnswer changed = WriteAnswer.verdictChanged(verdict);
+        for (Verdict step : EnumSet.complementOf(EnumSet.of(verdict, Verdict.SUPERSEDED))) {
+            metrics.clear();
+
+            assertThat(writes.write(fence, step)).as("step %s", step).isEqualTo(changed);
+
+            assertThat(metrics).containsExactly(new MetricEvent.ResultWriteRequested(changed));
+        }
+        assertThat(allRows()).isEqualTo(before);
+    }
+
+    private List<String> allRows() {
+        return store.transactions.read(sql -> DefaultSchema.DEFAULT_SCHEMA.getTables().stream()
+                .map(table -> sql.fetch("SELECT * FROM " + table.getName()).formatCSV())
+                .toList());
+    }
+
+    private Fence claimThatCallsFor(Verdict verdict) {
+        return switch (verdict) {
+            case COMPLETE -> answered(new Succeeded("pr-1"));
+            case RESCHEDULE -> answered(new Pending("pr-1", "in_transit"));
+            case FAIL -> answered(new Declined("card_gone"));
+            case MANUAL_REVIEW -> answered(new Mismatch("amount"));
+            case PAID_ANOTHER_WAY -> stoppedByLostDispute();
+            case SUPERSEDED -> throw new IllegalArgumentException("no step has this verdict");
+        };
+    }
+
+    private Fence answered(ProviderOutcome outcome) {
+        Fence fence = store.sending();
+        store.answered(fence, SEND, outcome);
+        return fence;
+    }
+
+    private Fence stoppedByLostDispute() {
+        String payment = store.payment();
+        long job = store.accepted(payment);
+        Reports.dispute(store, payment, Dispute.Status.OPEN, 10_000);
+        Reports.dispute(store, payment, Dispute.Status.LOST, 10_000);
+        Fence fence = store.claimed(job);
+        store.begin(fence, SEND);
+        return fence;
+    }
+}
