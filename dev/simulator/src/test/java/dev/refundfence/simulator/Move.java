@@ -54,6 +54,10 @@ record Move(Kind kind, String how, int which) {
         WAKE(70, 2, "goes_on dies"),
         CRASH(15, 4, "after_claim after_claim in_call before_write"),
         WAIT(60, 5, "2h 10m 2d 2d 30d 61d"),
+        // Temporal and its users
+        LOSE_RUNS(30, 6, ""),
+        RESET(20, 4, ""),
+        CANCEL_WORKFLOW(15, 3, ""),
         // The database
         BACK_UP(0, 0, ""),
         RESTORE(0, 0, "by_the_guide late_cancels"),
@@ -133,6 +137,7 @@ record Move(Kind kind, String how, int which) {
                 CANCEL,
                 CANCEL_FIRST,
                 OPERATOR_CANCELS,
+                CANCEL_WORKFLOW,
                 OTHER_PAYMENT,
                 WEBHOOKS,
                 DELIVER,
@@ -161,6 +166,8 @@ record Move(Kind kind, String how, int which) {
                 STALL,
                 WAKE,
                 CRASH,
+                LOSE_RUNS,
+                RESET,
                 WAIT,
                 PAUSE,
                 RESUME,

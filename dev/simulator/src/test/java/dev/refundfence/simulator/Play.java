@@ -156,6 +156,9 @@ final class Play implements Workers.Surroundings {
             case CRASH -> workers.planCrash(move);
             case WAKE -> workers.wake(move);
             case WAIT -> waitFor(move.how());
+            case LOSE_RUNS -> workers.planToLoseRuns();
+            case RESET -> workers.reset(move);
+            case CANCEL_WORKFLOW -> workers.cancelWorkflow(move);
             case BACK_UP -> restore.backUp();
             case RESTORE -> restore.restore(move);
             case RECOVER -> restore.recover();
@@ -215,6 +218,11 @@ final class Play implements Workers.Surroundings {
     @Override
     public boolean sendLeaves(Truth.Request request, String providerPaymentId) {
         return registrar.sendLeaves(request, providerPaymentId);
+    }
+
+    @Override
+    public void cancelledByWorkflow(Truth.Request request) {
+        shop.cancelled(request);
     }
 
     @Override

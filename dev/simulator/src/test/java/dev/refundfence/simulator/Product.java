@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.StoreFixture;
@@ -17,13 +18,15 @@ import dev.refundfence.engine.calls.OutflowCalls;
 import dev.refundfence.engine.calls.PaymentReader;
 import dev.refundfence.engine.calls.ProviderCall;
 import dev.refundfence.engine.calls.Providers;
-import dev.refundfence.engine.calls.WithoutTemporal;
+import dev.refundfence.engine.calls.WorkerSteps;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
 import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl;
 import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.fence.ClosingSteps;
 import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.fence.LockedRefund;
 import dev.refundfence.engine.fence.LowBalances;
 import dev.refundfence.engine.inbox.DisputeInbox;
 import dev.refundfence.engine.inbox.EvidenceInbox;
@@ -51,12 +54,15 @@ import dev.refundfence.provider.ProviderOutcome;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.WebhookMessage;
 import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.CancelAnswer;
 import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
 import dev.refundfence.refund.ValidPaymentRequest;
 import dev.refundfence.refund.ValidRefundRequest;
+import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.simulator.Desk.Case;
 import dev.refundfence.simulator.Truth.Asker;
 import dev.refundfence.simulator.Truth.Heard;
@@ -107,37 +113,60 @@ class Product {
     private static final String PLAN = """
             SELECT 'refund', id, payment_id, operation_key, COALESCE(lease_until, next_run_at),
                    COALESCE(review_reason, waits_for), state,
-                   due_at IS NOT NULL OR (attempt = 0 AND (first_sent_at IS NOT NULL
-                       OR (state = 'cancelled' AND closed_at = created_at)))
+                   attempt = 0 AND (first_sent_at IS NOT NULL OR (state = 'cancelled' AND closed_at = created_at)),
+                   due_at
               FROM refund_jobs j WHERE NOT refused
-            UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue
+            UNION ALL SELECT 'lookup', id, NULL, NULL, next_look_up_at, NULL, NULL, hint IS NOT NULL AND NOT overdue, NULL
               FROM outflows WHERE next_look_up_at IS NOT NULL
-            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE
+            UNION ALL SELECT 'case', c.id, c.payment_id, j.operation_key, NULL, c.reason, NULL, FALSE, NULL
               FROM cases c LEFT JOIN refund_jobs j ON j.id = c.job_id WHERE NOT c.accepted
             UNION ALL SELECT 'payment', 0, payment_id, NULL, read_due_at,
-                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open
+                   NULL, CASE r.overdue WHEN TRUE THEN 'overdue' WHEN FALSE THEN 'awaited' END, marked_disputed OR dispute_open, NULL
               FROM payments LEFT JOIN read_requests r USING (provider, provider_account, provider_payment_id)""";
 
     /**
      * One row of {@link #PLAN}. Of a payment, {@code state} is that of its requested read.
      *
-     * @param flag whether a refund is in the dispatcher's queue or needs no workflow, a lookup is for a hint, or a payment is disputed
+     * @param flag whether a refund needs no workflow, a lookup is for a hint, or a payment is disputed
+     * @param dispatchAt when the dispatcher signals a refund's workflow; null for never
      */
     private record Row(
-            String kind, long id, String payment, String key, Instant at, String reason, String state, boolean flag) {
+            String kind,
+            long id,
+            String payment,
+            String key,
+            Instant at,
+            String reason,
+            String state,
+            boolean flag,
+            Instant dispatchAt) {
         static Row of(ResultSet row) throws SQLException {
-            LocalDateTime at = row.getObject(5, LocalDateTime.class);
             return new Row(
                     row.getString(1),
                     row.getLong(2),
                     row.getString(3),
                     row.getString(4),
-                    at == null ? null : at.toInstant(ZoneOffset.UTC),
+                    instant(row, 5),
                     row.getString(6),
                     row.getString(7),
-                    row.getBoolean(8));
+                    row.getBoolean(8),
+                    instant(row, 9));
+        }
+
+        private static Instant instant(ResultSet row, int column) throws SQLException {
+            LocalDateTime at = row.getObject(column, LocalDateTime.class);
+            return at == null ? null : at.toInstant(ZoneOffset.UTC);
         }
     }
+
+    /** What a refund's workflow saw last, and when its timer fires. {@code timer} is null if it only waits for a signal. */
+    private record Seen(RefundState state, Instant timer) {}
+
+    /** The step with which a workflow ends its claim. */
+    private record ClosingStep(Fence fence, Verdict verdict) {}
+
+    /** A claim that was granted. */
+    record Claim(Request request, ClaimAnswer answer) {}
 
     /** The simulator's side of each call to the provider. */
     interface Wire {
@@ -212,19 +241,24 @@ class Product {
     final ProviderGateway gateway;
     final BatchRunner batchRunner;
 
+    /** The newest first. */
+    final List<Claim> grantedClaims = new ArrayList<>();
+
     private final Stage.Adapter adapter;
     private final RefundRequests requests;
     private final Payments payments;
     private final EvidenceInbox inbox;
     private final Claims claims;
-    private final ProviderCall call;
-    private final ClosingSteps writes;
+    private final WorkerSteps steps;
     private final OutflowCalls outside;
     private final PaymentReader reader;
     private final Recovery recovery;
 
-    private Map<Long, RefundStatus> seenByWorkflows = new HashMap<>();
-    private Map<Long, RefundStatus> seenAtBackUp;
+    /** By key, what a workflow does next if its worker does not respond. */
+    private final Map<String, ClosingStep> afterTimeout = new HashMap<>();
+
+    private Map<Long, Seen> seenByWorkflows = new HashMap<>();
+    private Map<Long, Seen> seenAtBackUp;
     private Plan plan;
     private long plannedAsOf = -1;
     private long eventsAsOf = -1;
@@ -262,8 +296,8 @@ class Product {
         Duration lease = providers.claimDuration(PROVIDER, LEASE);
         claims = new Claims(transactions, new Claims.Holder("worker", any -> lease), any -> account());
         FencedCalls calls = new FencedCalls(transactions, any -> contract, any -> account(), BEGIN_WITHIN);
-        call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
-        writes = new ClosingSteps(transactions, "worker", any -> contract);
+        var call = new ProviderCall(calls, providers, new ProviderControls(transactions), inbox, () -> 0);
+        steps = new WorkerSteps(call, new FencedWrites(transactions, "worker", any -> contract));
         outside = new OutflowCalls(new OutflowLookUps(transactions, lease), inbox, providers);
         recovery = new Recovery(transactions, new DataLossDetector(transactions), Set.of(PROVIDER));
     }
@@ -386,7 +420,17 @@ class Product {
 
     Cancellation cancel(Request request) {
         tick();
-        return switch (new Withdrawals(transactions).cancel(key(request))) {
+        return cancellation(new Withdrawals(transactions).cancel(key(request)));
+    }
+
+    /** The workflow's step {@code cancel}. A claim must follow, because nothing else tells the workflow that its refund has closed. */
+    Cancellation cancelFromWorkflow(Request request) {
+        tick();
+        return cancellation(new Withdrawals(transactions).cancelFromWorkflow(key(request)));
+    }
+
+    private static Cancellation cancellation(CancelAnswer answer) {
+        return switch (answer) {
             case CancelAnswer.Cancelled cancelled -> Cancellation.CANCELLED;
             case CancelAnswer.CancelledBeforeRequest tombstone -> Cancellation.CANCELLED;
             case CancelAnswer.InProgress inProgress -> Cancellation.IN_PROGRESS;
@@ -496,7 +540,7 @@ class Product {
                 RefundState state = RefundState.of(row.state());
                 plan.states().put(row.key(), state);
                 if (!row.flag()) {
-                    requireThatItsWorkflowKnows(row.id(), state);
+                    requireThatItsWorkflowWakes(row, state);
                 }
                 if (state == RefundState.MANUAL_REVIEW) {
                     plan.cases().add(new Case(payment(row.payment()), row.key(), row.reason(), null));
@@ -519,38 +563,101 @@ class Product {
         }
     }
 
-    /** Nobody wakes a workflow by hand, so a refund may leave the dispatcher's queue only in a state that its workflow has seen. */
-    private void requireThatItsWorkflowKnows(long job, RefundState state) {
-        RefundStatus seen = seenByWorkflows.get(job);
-        if (seen == null || seen.dueIn() != null || seen.state() != state) {
-            throw new IllegalStateException(
-                    "refund %d is %s and not queued, but its workflow last saw %s".formatted(job, state, seen));
+    /**
+     * Nobody wakes a workflow by hand. So the dispatcher may leave a refund alone only in a state that its workflow has seen, and may come
+     * after the due time only briefly, and only if the workflow has a timer.
+     */
+    private void requireThatItsWorkflowWakes(Row row, RefundState state) {
+        Seen seen = seenByWorkflows.get(row.id());
+        boolean wakes;
+        if (row.dispatchAt() == null) {
+            wakes = new Seen(state, null).equals(seen);
+        } else if (row.at() != null && row.dispatchAt().isAfter(row.at())) {
+            wakes = seen != null
+                    && seen.timer() != null
+                    && seen.timer().isBefore(row.at().plusSeconds(1))
+                    && !row.dispatchAt().isAfter(row.at().plus(LockedRefund.WORKFLOW_HEAD_START));
+        } else {
+            wakes = true;
+        }
+        if (!wakes) {
+            throw new IllegalStateException("nothing wakes the workflow in time for " + row + "; it last saw " + seen);
         }
     }
 
     private void workflowSees(RefundStatus refund) {
         if (refund != null) {
-            seenByWorkflows.put(refund.jobId(), refund);
+            Instant timer = refund.dueIn() == null ? null : truth.now.plus(refund.dueIn());
+            seenByWorkflows.put(refund.jobId(), new Seen(refund.state(), timer));
         }
     }
 
-    /** One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw. */
-    boolean work(Request request, Consumer<String> reached) {
+    /**
+     * One round of the workflow: claim, call, write. Returns whether the claim was granted. {@code reached} may stall or throw.
+     *
+     * @param cancelIsPending whether the workflow was cancelled, so that it does not send
+     */
+    boolean work(Request request, boolean cancelIsPending, Consumer<String> reached) {
         tick();
-        ClaimAnswer claim = claims.claim(key(request), UUID.randomUUID(), null);
-        workflowSees(claim.refund());
-        if (claim.fence() == null) {
+        ClaimAnswer answer = claims.claim(key(request), UUID.randomUUID(), null);
+        workflowSees(answer.refund());
+        if (answer.fence() == null) {
             return false;
         }
-        reached.accept("after_claim");
-        call(claim);
-        reached.accept("before_write");
-        workflowSees(writes.write(claim.fence()).refund());
+        if (cancelIsPending && answer.refund().nextAction() == NextAction.SEND) {
+            write(new ClosingStep(answer.fence(), Verdict.RESCHEDULE));
+            return true;
+        }
+        var claim = new Claim(request, answer);
+        grantedClaims.addFirst(claim);
+        callAndWrite(claim, reached);
         return true;
     }
 
-    void call(ClaimAnswer claim) {
-        WithoutTemporal.make(call, claim.fence(), claim.refund().nextAction());
+    /** The steps after a claim. Temporal's Reset runs them again, with the same fence. */
+    void callAndWrite(Claim claim, Consumer<String> reached) {
+        String key = claim.request().key;
+        Fence fence = claim.answer().fence();
+        var afterFailedCall = new ClosingStep(fence, Verdict.RESCHEDULE);
+        afterTimeout.put(key, afterFailedCall);
+        reached.accept("after_claim");
+
+        var step = new ClosingStep(fence, call(claim.answer()));
+        afterTimeout.replace(key, afterFailedCall, step);
+        reached.accept("before_write");
+
+        afterTimeout.remove(key, step);
+        write(step);
+    }
+
+    Verdict call(ClaimAnswer claim) {
+        return steps.call(claim.fence(), claim.refund().nextAction()).verdict();
+    }
+
+    private void write(ClosingStep step) {
+        WriteAnswer answer = ClosingSteps.follow(
+                step.verdict(),
+                verdict -> verdict == Verdict.SUPERSEDED ? WriteAnswer.SUPERSEDED : steps.write(step.fence(), verdict));
+        // Any other result may go to a stalled worker, whose workflow has continued without it.
+        if (answer.result() == WriteAnswer.Result.APPLIED) {
+            workflowSees(answer.refund());
+        }
+    }
+
+    /** Whether the refund's workflow waits for a worker that has stalled or crashed. */
+    boolean awaitsWorker(Request request) {
+        return afterTimeout.containsKey(request.key);
+    }
+
+    /** The workflow stops waiting for its worker, and ends the claim under the same fence. The call may still be in flight. */
+    void timeOut(Request request) {
+        tick();
+        write(afterTimeout.remove(request.key));
+    }
+
+    /** New runs replace those that wait for a worker. They have no fence, so they take the claims over. */
+    void loseRuns() {
+        afterTimeout.clear();
     }
 
     void lookUp(LookUp due) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.provider.SendRequest;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the simulator (docs/how-to/test.md). */
 @Tag("service")
@@ -54,6 +57,26 @@ class SimulatorTest {
 
             assertThat(result.violation()).isNull();
             assertThat(result.decisions()).containsExactly("outcome_unknown");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "stripe,stall:in_call,ask:30,wait:10m,wake | r1 sends=1 [SUCCEEDED]",
+                "stripe,crash:after_claim,ask:30 | r1 sends=1 [SUCCEEDED]",
+                "stripe,stall:in_call,ask:30,reset,wake | r1 sends=1 [SUCCEEDED]",
+                "stripe,ask:30,wait:2d,reset | r1 sends=1 [SUCCEEDED]",
+                "stripe,stall:in_call,ask:30,cancel_workflow,wake | r1 sends=1 [SUCCEEDED]",
+                "stripe,crash:after_claim,ask:30,cancel_workflow | r1 sends=0 [CANCELLED]"
+            })
+    void timeouts_resets_and_cancels(String scenario, String outcome) {
+        try (Simulator simulator = new Simulator(Product::new)) {
+            Result result = simulator.play(Scenario.parse(scenario));
+
+            assertThat(result.violation()).isNull();
+            assertThat(result.outcome()).startsWith(outcome);
         }
     }
 
@@ -206,7 +229,7 @@ class SimulatorTest {
     private static Product sendingUnfenced(Stage stage, Scenario scenario, Truth truth, Product.Wire wire) {
         return new Product(stage, scenario, truth, wire) {
             @Override
-            void call(ClaimAnswer claim) {
+            Verdict call(ClaimAnswer claim) {
                 if (claim.refund().nextAction() == NextAction.SEND) {
                     RefundKey key = key(truth.requests.getFirst());
                     Function<String, SendRequest> send = text -> new SendRequest(
@@ -220,7 +243,7 @@ class SimulatorTest {
                             null);
                     gateway.send(send.apply(gateway.render(send.apply(null))));
                 }
-                super.call(claim);
+                return super.call(claim);
             }
         };
     }

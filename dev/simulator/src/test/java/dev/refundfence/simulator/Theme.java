@@ -31,7 +31,10 @@ enum Theme {
     PROPOSAL(1, "ask return propose:transfer", "approve ask dashboard dispute"),
     MANUAL_PAYOUT(3, "webhooks? ask return open_page? dashboard? ask? decide:transfer", "decide ask dashboard"),
     DISPUTE(4, "mark? ask? dispute webhooks?", "mark end_dispute reopen ask"),
-    TAKEOVER(2, "stall? crash ask", "wait wake look_ups dashboard mark crash"),
+    TAKEOVER(2, "lose_runs stall? crash ask", "wait wake look_ups dashboard mark crash"),
+    TIMEOUT(3, "next_send? stall crash? ask wait", "wake wait look_ups dashboard cancel"),
+    RERUN(3, "next_send? stall? crash? ask reset", "reset wake wait cancel"),
+    CANCEL_IN_TEMPORAL(3, "lose_runs? next_send? stall? pause? ask cancel_workflow", "wake wait resume ask"),
     REVIEW(2, "crash? dashboard ask wait next_send crash?", "decide"),
     DESK(
             4,
@@ -112,7 +115,10 @@ enum Theme {
     LOST_REQUEST(3, "ask? * back_up * next_send? ask * restore recover recover * recover * recover *", "ask"),
     LOST_SEND(2, "pause ask * back_up next_send? resume * restore recover recover * recover * recover *", "wait"),
     LOST_CANCEL(2, "pause ask * back_up * cancel ask? * restore recover recover * recover * recover *", "cancel"),
-    LOST_RESULT(2, "crash? stall? next_send ask back_up * wake? * restore recover recover * recover *", "complete");
+    LOST_RESULT(
+            2,
+            "lose_runs? crash? stall? next_send ask back_up * wake? * restore recover recover * recover *",
+            "complete");
 
     /** Each has seeds of its own, so that a new theme changes no scenario of the other families. */
     enum Family {

@@ -1,19 +1,24 @@
 package dev.refundfence.simulator;
 
+import dev.refundfence.simulator.Product.Cancellation;
+import dev.refundfence.simulator.Product.Claim;
 import dev.refundfence.simulator.Product.LookUp;
 import dev.refundfence.simulator.Product.Open;
 import dev.refundfence.simulator.Product.Plan;
 import dev.refundfence.simulator.Provider.Call;
 import dev.refundfence.simulator.Provider.Webhook;
+import dev.refundfence.simulator.Truth.Heard;
 import dev.refundfence.simulator.Truth.Request;
 import dev.refundfence.simulator.Truth.Way;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,6 +35,9 @@ final class Workers implements Product.Wire {
 
         /** Delivers the events that are waiting. */
         void callersListen();
+
+        /** The product has cancelled this refund, because its workflow was cancelled. */
+        void cancelledByWorkflow(Request request);
 
         /** Returns whether the scenario goes on. */
         boolean sendLeaves(Request request, String providerPaymentId);
@@ -67,7 +75,14 @@ final class Workers implements Product.Wire {
     /** The refunds whose claim was refused since the last move, as during a pause. The dispatcher would not admit them. */
     private final Set<Open> turnedAway = new HashSet<>();
 
+    /** The refunds whose workflow was cancelled, until they are cancelled or it is too late. */
+    private final Set<Request> pendingCancels = new HashSet<>();
+
+    /** The refunds whose workflow runs as soon as it can, whether or not they are due. */
+    private final Set<Request> woken = new LinkedHashSet<>();
+
     private Instant roundsFrom;
+    private boolean losesRuns;
     private String stallAt;
     private String crashAt;
     private boolean dies;
@@ -105,7 +120,7 @@ final class Workers implements Product.Wire {
     void work() {
         for (int steps = 0; !violations.endScenario(); steps++) {
             deliverPrompt();
-            if (!step()) {
+            if (!runUntilKilled(this::step)) {
                 checker.casesAreOpen(plan().cases());
                 return;
             }
@@ -121,17 +136,24 @@ final class Workers implements Product.Wire {
         }
     }
 
-    /** Returns false if nothing is due. */
-    private boolean step() {
+    /** Returns the step's result, or true if its worker dies. */
+    private boolean runUntilKilled(BooleanSupplier step) {
         try {
-            return stepUnlessKilled();
+            return step.getAsBoolean();
         } catch (WorkerDies died) {
             startAfresh();
             return truth.fault("  The worker dies.");
         }
     }
 
-    private boolean stepUnlessKilled() {
+    /** Returns false if nothing is due. */
+    private boolean step() {
+        Optional<Request> wokenRun =
+                woken.stream().filter(request -> !product.awaitsWorker(request)).findFirst();
+        if (wokenRun.isPresent()) {
+            runWorkflow(wokenRun.get());
+            return true;
+        }
         Optional<LookUp> lookUp = plan().lookUps().stream()
                 .filter(due -> !due.dueAt().isAfter(truth.now))
                 .max(Comparator.comparing(LookUp::dueAt).thenComparing(LookUp::id));
@@ -146,10 +168,70 @@ final class Workers implements Product.Wire {
         }
         Request request = truth.request(refund.get().key());
 
-        if (!product.work(request, this::reached)) {
+        if (product.awaitsWorker(request)) {
+            truth.say("  The workflow of " + request.key + " stops waiting for its worker.");
+            product.timeOut(request);
+        } else if (!runWorkflow(request)) {
             turnedAway.add(refund.get());
         }
         return true;
+    }
+
+    /** One pass of the workflow's loop. Returns whether its claim was granted. */
+    private boolean runWorkflow(Request request) {
+        woken.remove(request);
+        if (pendingCancels.contains(request)) {
+            cancelRefund(request);
+        }
+        return product.work(request, pendingCancels.contains(request), this::reached);
+    }
+
+    private void cancelRefund(Request request) {
+        Cancellation answer = product.cancelFromWorkflow(request);
+        truth.say("  The workflow tries to cancel %s: %s.".formatted(request.key, answer));
+        if (answer != Cancellation.IN_PROGRESS) {
+            pendingCancels.remove(request);
+        }
+        if (answer == Cancellation.CANCELLED) {
+            surroundings.cancelledByWorkflow(request);
+        } else {
+            checker.cancelRejected(request);
+        }
+    }
+
+    /** Temporal's Cancel. A workflow that is in a call finishes its claim first. */
+    boolean cancelWorkflow(Move move) {
+        surroundings.callersListen();
+        Request request = move.pick(truth.requests(any -> any.heard == Heard.ACCEPTED && !any.isWithdrawn));
+        if (request == null || !pendingCancels.add(request)) {
+            return false;
+        }
+        product.tick();
+        woken.add(request);
+        return truth.say("Somebody cancels the workflow of " + request.key + ".");
+    }
+
+    /** Temporal's Reset, to just after a claim. The first call under that claim may have ended long ago, or may still be in flight. */
+    boolean reset(Move move) {
+        Claim claim = move.pick(product.grantedClaims);
+        if (claim == null) {
+            return false;
+        }
+        product.tick();
+        truth.fault("Somebody resets the workflow of %s, which repeats the call of attempt %s."
+                .formatted(claim.request().key, claim.answer().fence().attempt()));
+        return runUntilKilled(() -> {
+            product.callAndWrite(claim, this::reached);
+            return true;
+        });
+    }
+
+    boolean planToLoseRuns() {
+        if (losesRuns) {
+            return false;
+        }
+        losesRuns = true;
+        return truth.say("When a worker stalls or crashes, a new run will replace its workflow.");
     }
 
     private Stream<Open> timers() {
@@ -274,13 +356,16 @@ final class Workers implements Product.Wire {
     }
 
     private void reached(String point) {
-        truth.hasAbandonedClaim |= point.equals(crashAt) || point.equals(stallAt);
+        if (!point.equals(crashAt) && !point.equals(stallAt)) {
+            return;
+        }
+        truth.hasAbandonedClaim = true;
+        if (losesRuns) {
+            product.loseRuns();
+        }
         if (point.equals(crashAt)) {
             crashAt = null;
             throw new WorkerDies();
-        }
-        if (!point.equals(stallAt)) {
-            return;
         }
         stallAt = null;
         truth.workerIsStalled = true;
