@@ -12,12 +12,10 @@ import dev.refundfence.app.support.OperatorProbe;
 import dev.refundfence.app.support.RawRequest;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
-import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.services.Stack;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -75,17 +73,15 @@ class RecoveryModeIT {
         shop.refunds().request(new NewRefund("recovery-cancelled", "pay-recovery", new Money(400, "TWD")));
 
         assertThat(refunds("cancel", "recovery-cancelled")).contains("recovery_mode: recovery mode is on");
-        CompletableFuture<Cancellation> cancelUpdate = CompletableFuture.supplyAsync(
-                () -> shop.refunds().cancel("recovery-cancelled"), Thread::startVirtualThread);
+        shop.temporal.newUntypedWorkflowStub(workflowId("recovery-cancelled")).cancel();
         shop.await(
-                "a rejected cancel step",
+                "a postponed cancel",
                 "recovery-cancelled",
-                () -> historyOf("recovery-cancelled").contains("recovery mode is on"));
+                () -> historyOf("recovery-cancelled").contains("TRY_LATER"));
         assertThat(shop.movedAtLedger("pay-recovery")).isEmpty();
 
         endWithNothingLost();
 
-        assertThat(cancelUpdate).succeedsWithin(Duration.ofMinutes(1));
         shop.awaitState("recovery-cancelled", "cancelled");
         shop.awaitState("recovery-sent", "succeeded");
         assertThat(shop.movedAtLedger("pay-recovery")).containsExactly(300L);
@@ -121,9 +117,10 @@ class RecoveryModeIT {
     }
 
     private String historyOf(String key) {
-        return shop.temporal
-                .fetchHistory("refund/" + stack.caller().caller() + "/" + key)
-                .getHistory()
-                .toString();
+        return shop.temporal.fetchHistory(workflowId(key)).getHistory().toString();
+    }
+
+    private String workflowId(String key) {
+        return "refund/" + stack.caller().caller() + "/" + key;
     }
 }
