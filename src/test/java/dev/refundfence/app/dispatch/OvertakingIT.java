@@ -70,7 +70,18 @@ class OvertakingIT {
                 .debitsInOrderOfRefunds(List.of("backlog", "own-single", "other-single"));
         assertThat(paid).hasSize(BACKLOG + 2);
         assertThat(paid.subList(0, BACKLOG / 2)).containsOnlyOnce("own-single", "other-single");
-        assertThat(workflow(last).getWorkflowType()).isEqualTo("RefundWorkflow");
+        assertThat(priorityKey(last)).isEqualTo(5);
+        assertThat(priorityKey("single")).as("Temporal's default").isZero();
+    }
+
+    private int priorityKey(String key) {
+        return mass.temporal
+                .fetchHistory("refund/" + MASS + "/" + key)
+                .getEvents()
+                .getFirst()
+                .getWorkflowExecutionStartedEventAttributes()
+                .getPriority()
+                .getPriorityKey();
     }
 
     private static void limitTo(int requestsPerSecond) {

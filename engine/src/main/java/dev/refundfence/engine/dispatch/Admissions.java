@@ -6,6 +6,7 @@ import static dev.refundfence.engine.schema.Tables.PROVIDER_CONTROLS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_RATE_LIMITS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.db.DatabaseClock;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.RecoveryMode;
@@ -39,6 +40,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
 import org.jooq.Records;
@@ -64,7 +66,8 @@ public final class Admissions implements Claims.RateLimiter {
     // that no worker has claimed may hold only this many seconds of the rate limit: 15 permits at 25 requests a second.
     private static final double MAX_UNCLAIMED_RATE_LIMIT_SECONDS = 0.6;
     // Two unclaimed admissions are allowed whatever the rate limit is, so that one stuck workflow does not stop a
-    // provider with a low limit.
+    // provider with a low limit. So are two sends of single refunds, so that they need not wait for lookups or bulk
+    // refunds whose workflows are in a backlog at Temporal.
     private static final int ALWAYS_ALLOWED_UNCLAIMED = 2;
     private static final int MAX_UNCLAIMED = 64;
     private static final int MAX_LOOK_UPS_IN_FLIGHT = 16;
@@ -77,6 +80,9 @@ public final class Admissions implements Claims.RateLimiter {
             .from(PAYMENTS)
             .where(PAYMENTS.CALLER.eq(REFUND_JOBS.CALLER), PAYMENTS.PAYMENT_ID.eq(REFUND_JOBS.PAYMENT_ID))
             .and(PAYMENTS.REFUNDED_MINOR.plus(PAYMENTS.OUTSIDE_MINOR).gt(0L))));
+
+    private static final Condition IS_SINGLE_SEND =
+            REFUND_JOBS.NEXT_ACTION.eq(NextAction.SEND).and(REFUND_JOBS.BULK.isFalse());
 
     private final Transactions transactions;
     private final ProviderControls controls;
@@ -146,6 +152,8 @@ public final class Admissions implements Claims.RateLimiter {
         // How many more refunds may skip the queue until the next round; zero or less if none may, as while other
         // work waits.
         final AtomicInteger slotsToSkipQueue = new AtomicInteger();
+        // An instance that holds this many permits has a full reserve, and does not top it up.
+        volatile double fullReserve;
         boolean newestLookUpsFirst;
         volatile long lookUpsPausedUntilNanos = System.nanoTime();
 
@@ -178,11 +186,15 @@ public final class Admissions implements Claims.RateLimiter {
         }
     }
 
-    /** The number of admitted refunds that no worker has claimed yet, and the sum of their permits. */
-    private record Unclaimed(int count, int permits) {
+    /** The admitted refunds that no worker has claimed yet: their number, their permits, and how many are sends of single refunds. */
+    private record Unclaimed(int count, int permits, int singleSends) {
 
-        Unclaimed plus(Permits more) {
-            return new Unclaimed(count + 1, permits + more.count());
+        Unclaimed plus(Lane lane, Permits more) {
+            return new Unclaimed(count + 1, permits + more.count(), singleSends + (lane == Lane.SINGLE ? 1 : 0));
+        }
+
+        boolean hasRoomFor(Lane lane, TokenBucket bucket) {
+            return hasRoomForAnother(bucket) || (lane == Lane.SINGLE && singleSends < ALWAYS_ALLOWED_UNCLAIMED);
         }
 
         boolean hasRoomForAnother(TokenBucket bucket) {
@@ -295,14 +307,17 @@ public final class Admissions implements Claims.RateLimiter {
 
         private Unclaimed countUnclaimed(DSLContext sql, List<WorkQueue> queues) {
             if (queues.stream().noneMatch(queue -> queue.lane() == Lane.ADMITTED)) {
-                return new Unclaimed(0, 0);
+                return new Unclaimed(0, 0, 0);
             }
-            return sql.select(DSL.count(), DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)))
+            return sql.select(
+                            DSL.count(),
+                            DSL.coalesce(DSL.sum(REFUND_JOBS.PERMITS), DSL.inline(BigDecimal.ZERO)),
+                            DSL.count(DSL.when(IS_SINGLE_SEND, DSL.inline(1))))
                     .from(REFUND_JOBS.forceIndex("ix_refund_jobs_queue"))
                     .where(REFUND_JOBS.PROVIDER.eq(name), REFUND_JOBS.PROVIDER_ACCOUNT.eq(provider.account.account()))
                     .and(REFUND_JOBS.LANE.eq(Lane.ADMITTED))
                     .and(REFUND_JOBS.DUE_AT.gt(limit.now()))
-                    .fetchSingle(row -> new Unclaimed(row.value1(), row.value2().intValue()));
+                    .fetchSingle(row -> new Unclaimed(row.value1(), row.value2().intValue(), row.value3()));
         }
 
         List<Work> run() {
@@ -312,12 +327,13 @@ public final class Admissions implements Claims.RateLimiter {
             double heldPermits = balances.balanceOf(name);
             double perSecond = lowerRateForRefusals();
             double reserve = LOCAL_RESERVE_SECONDS * perSecond;
+            provider.fullReserve = reserve * 3 / 4;
             TokenBucket shared = TokenBucket.restore(perSecond, limit.permitsUsedUntil(), limit.now());
             Selection selection = new Selection(shared.minus(-heldPermits));
             boolean heldPermitsNeedNoChange = dueQueues.isEmpty()
                     ? heldPermits >= 0
                             && heldPermits <= 2 * reserve
-                            && (heldPermits >= reserve * 3 / 4 || !shared.allowsAnotherCall())
+                            && (heldPermits >= provider.fullReserve || !shared.allowsAnotherCall())
                     : heldPermits == 0;
             // TokenBucket caps the wait for an overdrawn rate limit at about ten seconds. At that cap, run admit to
             // store the capped value: a stored wait of an hour would otherwise be read as ten seconds again and again,
@@ -431,7 +447,7 @@ public final class Admissions implements Claims.RateLimiter {
                 return bucket.allowsAnotherCall()
                         && (queue.isOutflowQueue()
                                 ? lookUpsInFlight < MAX_LOOK_UPS_IN_FLIGHT
-                                : unclaimed.hasRoomForAnother(bucket));
+                                : unclaimed.hasRoomFor(queue.lane(), bucket));
             }
 
             void selectWork(DSLContext sql) {
@@ -451,7 +467,7 @@ public final class Admissions implements Claims.RateLimiter {
                         continue;
                     }
                     if (work != null) {
-                        add(work);
+                        add(queue.lane(), work);
                         if (openBreaker != null && CircuitBreaker.stops(queue.lane())) {
                             probe = (AdmittedRefund) work;
                         }
@@ -462,11 +478,11 @@ public final class Admissions implements Claims.RateLimiter {
                 }
             }
 
-            private void add(Work work) {
+            private void add(Lane lane, Work work) {
                 admitted.add(work);
                 bucket = bucket.minus(work.permits().count());
                 switch (work) {
-                    case AdmittedRefund refund -> unclaimed = unclaimed.plus(refund.permits());
+                    case AdmittedRefund refund -> unclaimed = unclaimed.plus(lane, refund.permits());
                     case LookUp lookUp -> lookUpsInFlight++;
                 }
             }
@@ -489,6 +505,7 @@ public final class Admissions implements Claims.RateLimiter {
                             REFUND_JOBS.PAYMENT_ID,
                             REFUND_JOBS.AMOUNT_MINOR,
                             REFUND_JOBS.CURRENCY,
+                            REFUND_JOBS.BULK,
                             REFUND_JOBS.ATTEMPT,
                             REFUND_JOBS.PERMITS,
                             PAYMENT_HAS_REFUNDED_MONEY)
@@ -507,7 +524,7 @@ public final class Admissions implements Claims.RateLimiter {
                                 : expectedRequests(provider, queue.lane(), row.get(PAYMENT_HAS_REFUNDED_MONEY));
                         return new AdmittedRefund(
                                 job.getId(),
-                                Jobs.request(job),
+                                Jobs.workflowRequest(job),
                                 new Permits(name, permits),
                                 job.getAttempt(),
                                 queue.lane() == Lane.ADMITTED);
@@ -600,7 +617,9 @@ public final class Admissions implements Claims.RateLimiter {
             return null;
         }
         var permits = new Permits(row.getProvider(), expectedRequests(provider, lane, paymentHasRefunds));
-        return provider.slotsToSkipQueue.getAndDecrement() > 0 && balances.tryToTake(permits) ? permits : null;
+        // A full reserve is enough for any one call. At 2 requests a second, it is less than one permit.
+        double needed = Math.min(permits.count(), provider.fullReserve);
+        return provider.slotsToSkipQueue.getAndDecrement() > 0 && balances.tryToTake(permits, needed) ? permits : null;
     }
 
     private static int expectedRequests(ProviderState provider, Lane lane, boolean paymentHasRefunds) {

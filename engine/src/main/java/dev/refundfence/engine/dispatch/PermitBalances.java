@@ -59,10 +59,11 @@ public final class PermitBalances {
         return Objects.requireNonNullElse(refusals.remove(provider), 0);
     }
 
-    boolean tryToTake(Permits permits) {
+    /** Takes the permits if the balance is at least {@code needed}. The balance may become negative. */
+    boolean tryToTake(Permits permits, double needed) {
         AtomicBoolean taken = new AtomicBoolean();
         balances.computeIfPresent(permits.provider(), (provider, held) -> {
-            taken.set(held >= permits.count());
+            taken.set(held >= needed);
             return taken.get() ? held - permits.count() : held;
         });
         return taken.get();

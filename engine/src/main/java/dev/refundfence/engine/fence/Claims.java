@@ -141,6 +141,10 @@ public final class Claims {
 
     private static boolean tryToSkipQueue(LockedRefund refund, RateLimiter admissions) {
         PaymentsRecord payment = refund.payment.row();
+        if (payment.getReservedMinor() > refund.row.getAmountMinor()) {
+            // The payment has another open refund, and only the dispatcher limits how many are in progress.
+            return false;
+        }
         Permits permits =
                 admissions.tryToSkipQueue(refund.row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits == null) {
@@ -211,7 +215,7 @@ public final class Claims {
     public Optional<ValidRefundRequest> findOpen(RefundKey key) {
         return transactions.read(sql -> Optional.ofNullable(Jobs.find(sql, key))
                 .filter(row -> !row.getState().isClosed())
-                .map(Jobs::request));
+                .map(Jobs::workflowRequest));
     }
 
     private static ClaimAnswer refused(Result result, LockedRefund refund, RefundStatus status) {

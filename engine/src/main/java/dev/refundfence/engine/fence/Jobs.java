@@ -89,6 +89,12 @@ public final class Jobs {
         return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), ValidRefundRequest.Extras.NONE);
     }
 
+    /** Like {@link #request}, but keeps {@code bulk}, which sets the priority of the refund's workflow. */
+    public static ValidRefundRequest workflowRequest(RefundJobsRecord row) {
+        var extras = new ValidRefundRequest.Extras(null, Map.of(), row.getBulk());
+        return new ValidRefundRequest(key(row), row.getPaymentId(), amount(row), extras);
+    }
+
     public static SendRequest sendRequest(RefundJobsRecord row, PaymentsRecord payment) {
         return new SendRequest(
                 key(row),

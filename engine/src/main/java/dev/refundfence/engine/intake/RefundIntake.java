@@ -687,7 +687,7 @@ public final class RefundIntake {
         }
         Permits permits = admissions.tryAdmitNewRefund(row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits != null) {
-            Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.request(row)));
+            Transactions.afterCommit(sql, () -> startWorkflow.accept(Jobs.workflowRequest(row)));
             // A repeated request rolls back, and must return the share of the rate limit that it has reserved.
             Transactions.afterRollback(sql, () -> admissions.returnPermits(permits));
         }

@@ -286,6 +286,46 @@ class AdmissionsTest {
     }
 
     @Test
+    void two_single_refunds_pass_unclaimed_admissions() {
+        limit(5);
+        accept("shop", "bulk", 8, true);
+        assertThat(admitWithoutClaims()).containsExactly("bulk-0", "bulk-1", "bulk-2");
+
+        accept("shop", "single", 4, false);
+
+        assertThat(admitWithoutClaims()).containsExactly("single-0", "single-1");
+    }
+
+    private List<String> admitWithoutClaims() {
+        List<String> keys = new ArrayList<>();
+        for (int round = 0; round < 5; round++) {
+            timePasses();
+            admitted().forEach(refund -> keys.add(keyOf(refund.jobId())));
+        }
+        return keys;
+    }
+
+    @Test
+    void one_claim_skips_the_queue_at_a_low_limit() {
+        limit(2);
+        admissions.admitDueWork();
+        long first = accept("shop", "first", 1, false).getFirst();
+        long second = accept("shop", "second", 1, false).getFirst();
+
+        assertThat(claim(store.rows.key(first)).result()).isEqualTo(ClaimAnswer.Result.CLAIMED);
+        assertThat(claim(store.rows.key(second)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+    }
+
+    @Test
+    void claim_queues_beside_another_open_refund() {
+        limit(100);
+        admissions.admitDueWork();
+        long job = accept("shop", "two", 2, false).getFirst();
+
+        assertThat(claim(store.rows.key(job)).result()).isEqualTo(ClaimAnswer.Result.QUEUED);
+    }
+
+    @Test
     void an_admission_that_no_claim_uses_runs_out() {
         long job = store.accepted();
         assertThat(admitted()).singleElement().matches(refund -> !refund.previousAdmissionExpired());

@@ -8,6 +8,7 @@ import io.temporal.client.WorkflowExecutionAlreadyStarted;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.client.WorkflowTargetOptions;
+import io.temporal.common.Priority;
 import io.temporal.common.SearchAttributes;
 
 /** Starts and wakes a refund's workflow, for {@link TemporalRefundClient} and the application's dispatcher. */
@@ -17,6 +18,10 @@ public final class RefundStarts {
     public static final String TOO_LATE_TO_CANCEL =
             "Too late to cancel: the provider may have paid this refund. A new run has its outcome.";
 
+    // Temporal's lowest priority. Runs without one have 3, so single refunds overtake a backlog of bulk refunds' tasks.
+    private static final Priority BULK_PRIORITY =
+            Priority.newBuilder().setPriorityKey(5).build();
+
     private RefundStarts() {}
 
     /**
@@ -25,6 +30,7 @@ public final class RefundStarts {
      */
     public static WorkflowOptions options(ValidRefundRequest request) {
         return options(request.key()).toBuilder()
+                .setPriority(request.extras().bulk() ? BULK_PRIORITY : null)
                 .setStaticSummary("Refund " + (request.all() ? "all that is left" : request.amount()) + " of "
                         + request.paymentId())
                 .setTypedSearchAttributes(SearchAttributes.newBuilder()
