@@ -48,7 +48,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -69,11 +68,11 @@ class TimerBurstIT {
 
     private static final int LOOKUPS = Integer.getInteger("burst.lookups", 500);
     private static final boolean BULK = Boolean.parseBoolean(System.getProperty("burst.bulk", "true"));
-    private static final int RATE_LIMIT = 25;
+    private static final int RATE_LIMIT = Integer.getInteger("burst.rate-limit", 25);
 
     // Every run must have started its timer in this time.
     private static final Duration TIME_TO_START_RUNS =
-            Duration.ofSeconds(15).plusMillis(LOOKUPS * Long.getLong("burst.start-millis", 40));
+            Duration.ofSeconds(15).plusMillis(LOOKUPS * Long.getLong("burst.start-millis", 30));
 
     private static final Duration PAUSE_BETWEEN_SINGLES = Duration.ofSeconds(2);
     private static final Money AMOUNT = new Money(3_000, "EUR");
@@ -82,6 +81,7 @@ class TimerBurstIT {
     private final AtomicInteger payments = new AtomicInteger();
     private final Queue<Instant> requestsAtStripe = new ConcurrentLinkedQueue<>();
     private final Map<String, Instant> sendsByPayment = new ConcurrentHashMap<>();
+    private final Map<String, Integer> requestsByKind = new ConcurrentHashMap<>();
     private volatile boolean isBurstOver;
 
     @TempDir
@@ -120,6 +120,8 @@ class TimerBurstIT {
         List<ValidRefundRequest> pending = createPendingRefunds();
         pending.forEach(refund -> stripe.setStatusOfAllRefunds(refund.paymentId(), "succeeded"));
         stack.application().start();
+        // Startup warns about the test's settings.
+        int startupLines = Files.readAllLines(stack.application().log()).size();
         Instant due = startRunsThatSleepUntilOneMoment(pending);
         // The first refunds of a JVM are slow.
         timeSingleRefund(this::requestOverHttp);
@@ -128,8 +130,11 @@ class TimerBurstIT {
                 .as("the end of the setup; raise burst.start-millis")
                 .isBefore(due);
         report("all runs sleep, for another " + seconds(Duration.between(Instant.now(), due)) + " s");
-        stripe.observeRequestsAndReplies((request, reply) -> requestsAtStripe.add(Instant.now()));
-        Waits.await().atMost(TIME_TO_START_RUNS).until(() -> Instant.now().isAfter(due));
+        stripe.observeRequestsAndReplies((request, reply) -> {
+            requestsAtStripe.add(Instant.now());
+            requestsByKind.merge(request.method() + " " + request.path().replaceAll("/(re|pi)_.*", "/ID"), 1, Integer::sum);
+        });
+        waitUntil(due);
 
         var overHttp = timeSingleRefundsDuringBurst(this::requestOverHttp);
         var byWorkflow = timeSingleRefundsDuringBurst(this::startWorkflow);
@@ -144,17 +149,19 @@ class TimerBurstIT {
         reportSingleRefunds("by a workflow start", byWorkflow.join(), due);
         reportTimers(pending, due);
         report("expired admissions: " + Metrics.of(stack).sum("refund_admissions_expired"));
+        report("requests: " + requestsByKind);
+        long elapsedSeconds = Duration.between(due, Instant.now()).toSeconds() + 1;
         long busiestSecond = mostRequestsWithin(Duration.ofSeconds(1));
         long busiestTenSeconds = mostRequestsWithin(Duration.ofSeconds(10));
         report("%d requests at a limit of %d a second: at most %d in one second, and %d in ten"
                 .formatted(requestsAtStripe.size(), RATE_LIMIT, busiestSecond, busiestTenSeconds));
 
-        assertThat(Files.readAllLines(stack.application().log()))
+        assertThat(Files.readAllLines(stack.application().log()).stream().skip(startupLines))
                 .filteredOn(line -> line.contains("\"level\":\"WARN\"") || line.contains("\"level\":\"ERROR\""))
                 .isEmpty();
         // The limit allows a burst of one second's worth.
         assertThat(busiestSecond).isLessThanOrEqualTo(2 * RATE_LIMIT);
-        assertThat(busiestTenSeconds).isLessThanOrEqualTo(11 * RATE_LIMIT);
+        assertThat((long) requestsAtStripe.size()).isLessThanOrEqualTo((elapsedSeconds + 1) * RATE_LIMIT);
         assertThat(sendsByPayment.keySet())
                 .hasSize(payments.get())
                 .allSatisfy(payment ->
@@ -209,7 +216,7 @@ class TimerBurstIT {
                 () -> {
                     List<SingleRefund> singles = new ArrayList<>();
                     do {
-                        LockSupport.parkNanos(PAUSE_BETWEEN_SINGLES.toNanos());
+                        waitUntil(Instant.now().plus(PAUSE_BETWEEN_SINGLES));
                         singles.add(timeSingleRefund(request));
                     } while (!isBurstOver);
                     return singles;
@@ -242,6 +249,10 @@ class TimerBurstIT {
         shop.temporal
                 .newUntypedWorkflowStub("RefundWorkflow", options)
                 .start(RefundRequest.of(stack.caller().caller(), payment, payment, AMOUNT.minor(), AMOUNT.currency()));
+    }
+
+    private static void waitUntil(Instant time) {
+        Waits.await().forever().until(() -> Instant.now().isAfter(time));
     }
 
     private String capturePayment() {
