@@ -132,7 +132,8 @@ class TimerBurstIT {
         report("all runs sleep, for another " + seconds(Duration.between(Instant.now(), due)) + " s");
         stripe.observeRequestsAndReplies((request, reply) -> {
             requestsAtStripe.add(Instant.now());
-            requestsByKind.merge(request.method() + " " + request.path().replaceAll("/(re|pi)_.*", "/ID"), 1, Integer::sum);
+            requestsByKind.merge(
+                    request.method() + " " + request.path().replaceAll("/(re|pi)_.*", "/ID"), 1, Integer::sum);
         });
         waitUntil(due);
 
