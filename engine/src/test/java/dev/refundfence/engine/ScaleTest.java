@@ -188,7 +188,6 @@ class ScaleTest {
         counted.answered(fence, NextAction.SEND, StoreFixture.succeeded(fence));
         counted.evidenceArrived(fence.jobId(), ProviderEvent.CHANGED, false);
         counted.writes.write(fence);
-        counted.claims.countOpenClaims();
     }
 
     @Test

@@ -8,7 +8,6 @@ import dev.refundfence.engine.calls.Providers;
 import dev.refundfence.engine.db.DatabaseId;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.dispatch.ProviderControls;
-import dev.refundfence.engine.fence.Claims;
 import dev.refundfence.engine.recovery.DataLossDetector;
 import dev.refundfence.provider.ProviderContract;
 import dev.refundfence.workflow.RefundDataConverter;
@@ -90,8 +89,8 @@ class TemporalConfiguration {
     }
 
     @Bean
-    Workers workers(WorkerFactory factory, Dispatcher dispatcher, Claims claims, ProviderCall calls) {
-        return new Workers(factory, dispatcher, claims, calls);
+    Workers workers(WorkerFactory factory, Dispatcher dispatcher, ProviderCall calls) {
+        return new Workers(factory, dispatcher, calls);
     }
 
     /**

@@ -21,6 +21,7 @@ import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.types.BeginAnswer;
 import dev.refundfence.provider.PaymentRead;
 import dev.refundfence.provider.ProviderGateway;
+import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.Fence;
 import dev.refundfence.refund.WriteAnswer;
 import dev.refundfence.services.StackCaller;
@@ -73,7 +74,7 @@ class LateWorkerIT {
         var result = new CallResult(held.key(), held.fence(), NextAction.SEND, reply.outcome(), reply.reply());
 
         assertThat(calls.store(result)).isEqualTo(FencedCalls.StoreOutcome.LATE);
-        assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 
@@ -85,7 +86,7 @@ class LateWorkerIT {
         forceTakeoverAndAwaitSuccess(held);
 
         assertThat(beginSend.get()).isInstanceOf(BeginAnswer.Superseded.class);
-        assertThat(writes.write(held.fence()).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.RESCHEDULE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 

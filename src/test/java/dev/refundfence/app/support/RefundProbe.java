@@ -6,10 +6,14 @@ import dev.refundfence.services.Waits;
 import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.history.v1.HistoryEvent;
 import io.temporal.api.history.v1.MarkerRecordedEventAttributes;
+import io.temporal.api.workflow.v1.PendingActivityInfo;
+import io.temporal.api.workflowservice.v1.PauseActivityRequest;
 import io.temporal.api.workflowservice.v1.ResetWorkflowExecutionRequest;
+import io.temporal.api.workflowservice.v1.UnpauseActivityRequest;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.client.WorkflowStub;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.time.Duration;
@@ -116,22 +120,29 @@ public final class RefundProbe implements AutoCloseable {
         }
     }
 
+    /** The refund's newest workflow run. */
+    public WorkflowStub run(String operationKey) {
+        return workflows.newUntypedWorkflowStub(workflowId(operationKey));
+    }
+
+    private String workflowId(String operationKey) {
+        return "refund/" + caller + "/" + operationKey;
+    }
+
     private void terminate(String operationKey) {
         try {
-            workflows
-                    .newUntypedWorkflowStub("refund/" + caller + "/" + operationKey)
-                    .terminate("the test wants another holder");
+            run(operationKey).terminate("the test wants another holder");
         } catch (WorkflowNotFoundException ended) {
             // The run has already ended.
         }
     }
 
     /**
-     * Like {@code temporal workflow reset}: ends the run and starts another from the workflow task that ran {@code step}. Returns false and
-     * does nothing if that task has not completed yet.
+     * Like {@code temporal workflow reset}: ends the run and starts another from the workflow task that ran or scheduled {@code step}. Returns
+     * false and does nothing if that task has not completed yet.
      */
     public boolean reset(String operationKey, String step) {
-        String run = "refund/" + caller + "/" + operationKey;
+        String run = workflowId(operationKey);
         OptionalLong task = taskThatRan(step, run);
         task.ifPresent(id -> stubs.blockingStub()
                 .resetWorkflowExecution(ResetWorkflowExecutionRequest.newBuilder()
@@ -145,16 +156,51 @@ public final class RefundProbe implements AutoCloseable {
     }
 
     private OptionalLong taskThatRan(String step, String run) {
-        return workflows.fetchHistory(run).getEvents().stream()
-                .map(HistoryEvent::getMarkerRecordedEventAttributes)
-                .filter(marker -> marker.containsDetails("type")
-                        && marker.getDetailsOrThrow("type")
-                                .getPayloads(0)
-                                .getData()
-                                .toStringUtf8()
-                                .equals('"' + step + '"'))
-                .mapToLong(MarkerRecordedEventAttributes::getWorkflowTaskCompletedEventId)
-                .findFirst();
+        for (HistoryEvent event : workflows.fetchHistory(run).getEvents()) {
+            var scheduled = event.getActivityTaskScheduledEventAttributes();
+            if (scheduled.getActivityType().getName().equals(step)) {
+                return OptionalLong.of(scheduled.getWorkflowTaskCompletedEventId());
+            }
+            var marker = event.getMarkerRecordedEventAttributes();
+            if (isLocalActivity(marker, step)) {
+                return OptionalLong.of(marker.getWorkflowTaskCompletedEventId());
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private static boolean isLocalActivity(MarkerRecordedEventAttributes marker, String step) {
+        return marker.containsDetails("type")
+                && marker.getDetailsOrThrow("type")
+                        .getPayloads(0)
+                        .getData()
+                        .toStringUtf8()
+                        .equals('"' + step + '"');
+    }
+
+    /** The activity that the refund's run waits for. Throws if there is none. */
+    public PendingActivityInfo pendingActivity(String operationKey) {
+        return run(operationKey).describe().getRawDescription().getPendingActivities(0);
+    }
+
+    /** Like {@code temporal activity pause}, for the {@linkplain #pendingActivity pending activity}. */
+    public void pauseActivity(String operationKey) {
+        stubs.blockingStub()
+                .pauseActivity(PauseActivityRequest.newBuilder()
+                        .setNamespace(workflows.getOptions().getNamespace())
+                        .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId(operationKey)))
+                        .setId(pendingActivity(operationKey).getActivityId())
+                        .build());
+    }
+
+    /** Like {@code temporal activity unpause}. */
+    public void unpauseActivity(String operationKey) {
+        stubs.blockingStub()
+                .unpauseActivity(UnpauseActivityRequest.newBuilder()
+                        .setNamespace(workflows.getOptions().getNamespace())
+                        .setExecution(WorkflowExecution.newBuilder().setWorkflowId(workflowId(operationKey)))
+                        .setId(pendingActivity(operationKey).getActivityId())
+                        .build());
     }
 
     /** Calls {@link #loseHolder} for every running refund, except those whose row is locked. */

@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
-
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -281,10 +279,5 @@ public final class Claims {
 
     private static ClaimAnswer claimed(LockedRefund refund) {
         return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.currentFence(), permits(refund));
-    }
-
-    public int countOpenClaims() {
-        return transactions.read(sql -> sql.fetchCount(
-                REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AT.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
     }
 }

@@ -50,17 +50,6 @@ class ClaimsTest {
     }
 
     @Test
-    void claims_that_this_process_holds_are_counted_until_they_end() {
-        int before = store.claims.countOpenClaims();
-        Fence fence = store.held();
-        assertThat(store.claims.countOpenClaims()).isEqualTo(before + 1);
-
-        store.writes.write(fence);
-
-        assertThat(store.claims.countOpenClaims()).isEqualTo(before);
-    }
-
-    @Test
     void claim_raises_the_attempt_and_keeps_the_next_action() {
         long job = store.accepted();
         ClaimAnswer claimed = store.claim(job);

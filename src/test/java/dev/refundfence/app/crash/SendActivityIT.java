@@ -1,0 +1,271 @@
+package dev.refundfence.app.crash;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.app.crash.HeldRefunds.Moment;
+import dev.refundfence.app.crash.HeldRefunds.Refund;
+import dev.refundfence.app.startup.DatabaseStartup;
+import dev.refundfence.app.support.Metrics;
+import dev.refundfence.app.support.PausePointServer;
+import dev.refundfence.app.support.RefundProbe;
+import dev.refundfence.app.support.Shop;
+import dev.refundfence.engine.db.ObservedApplication;
+import dev.refundfence.fake.FakeProvider.ContractViolation;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Instance;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
+import io.temporal.api.enums.v1.PendingActivityState;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills, freezes and stops a real application process around the send activity, and repeats that activity with Temporal's own commands.
+ * The provider ignores idempotency keys and sends no webhooks, so every second send pays twice. Unlike {@link CrashIT}, these tests shorten
+ * no lease and terminate no run: the application has to recover by itself.
+ */
+@Tag("service")
+@Tag("long")
+@Tag("crashes")
+class SendActivityIT {
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private static Path folder;
+
+    private static FakeStripe stripe;
+    private static PausePointServer pausePoints;
+    private static Stack stack;
+    private static Instance worker;
+    private static Shop shop;
+    private static RefundProbe probe;
+    private static HeldRefunds held;
+
+    @BeforeAll
+    static void start() throws IOException {
+        stripe = new FakeStripe();
+        stripe.violate(ContractViolation.IGNORES_KEYS);
+        pausePoints = new PausePointServer();
+        stack = Stack.start(
+                Progress.printingTo(System.out),
+                StackPlan.temporary(folder)
+                        .withoutLedger()
+                        .with(stripe.environment("stripe"))
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_KEY_LIFE", "0s")
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_MAX_IN_FLIGHT", "20s")
+                        .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "8s")
+                        .with(ProcessLogs.SETTING, "debug")
+                        .with(ObservedApplication.PORT, pausePoints.port())
+                        .withJavaArguments(PausePointServer.program()),
+                DatabaseStartup::migrate);
+        worker = stack.application();
+        shop = Shop.at(stack, stack.caller().caller());
+        probe = new RefundProbe(stack);
+        held = new HeldRefunds(shop, stripe, pausePoints);
+        assumeFalse(stack.temporal().isEmbedded(), "needs a real Temporal server");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        probe.close();
+        shop.close();
+        stack.close();
+        pausePoints.close();
+        stripe.close();
+    }
+
+    @BeforeEach
+    void startWorker() {
+        worker.start();
+    }
+
+    @AfterEach
+    void releaseSteps() {
+        held.releaseAll();
+    }
+
+    @Test
+    void killed_worker_pays_nobody_twice() {
+        List<Refund> refunds = holdAtEveryMoment();
+
+        worker.kill();
+        held.releaseAll();
+        worker.start();
+
+        assertOutcomes("killed", refunds);
+    }
+
+    @Test
+    void frozen_worker_pays_nobody_twice() {
+        List<Refund> refunds = holdAtEveryMoment();
+        Instance other = stack.addApplication();
+        var logs = new ProcessLogs(folder);
+
+        worker.suspend();
+        try {
+            held.releaseAll();
+            other.start();
+            refunds.forEach(refund -> probe.awaitRest(refund.key()));
+            worker.resume();
+            // The worker finishes its interrupted steps before it exits, so no send can follow the count.
+            worker.stop();
+
+            assertOutcomes("frozen", refunds);
+            assertThat(logs.refusedCalls()).as("calls that the fence refused").isPositive();
+        } finally {
+            worker.resume();
+            other.stop();
+        }
+    }
+
+    @Test
+    void sigterm_loses_no_response() throws IOException {
+        Refund refund = held.requestAndHold(Moment.AT_PROVIDER);
+        ProcessHandle process = worker.process().orElseThrow();
+        int logged = Files.readString(worker.log()).length();
+
+        process.destroy();
+        Waits.await()
+                .until(() -> Files.readString(worker.log()).substring(logged).contains("workers are stopping"));
+        held.releaseAll();
+        process.onExit().join();
+
+        assertThat(shop.attempts(refund.key())).endsWith("send succeeded");
+        worker.start();
+        assertSucceededOnce(refund);
+        assertThat(shop.attempts(refund.key())).as("needed no lookup").endsWith("send succeeded");
+    }
+
+    @Test
+    void reset_does_not_send_again() {
+        Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
+        double before = repeatedSends();
+
+        assertThat(probe.reset(refund.key(), "send")).isTrue();
+        Waits.await().until(() -> repeatedSends() > before || held.timesPaid(refund) > 0);
+        held.releaseAll();
+
+        shop.await(
+                "the response", refund.key(), () -> shop.attempts(refund.key()).contains("send succeeded"));
+        shop.awaitState(refund.key(), "succeeded");
+        assertSucceededOnce(refund);
+        assertThat(repeatedSends()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void unpause_does_not_send_again() {
+        Refund refund = held.requestAndHold(Moment.RESPONSE_RECEIVED);
+        double before = repeatedSends();
+        pauseAndFailSend(refund);
+
+        probe.unpauseActivity(refund.key());
+
+        assertSucceededOnce(refund);
+        assertThat(repeatedSends()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void paused_send_does_not_block_its_refund() {
+        Refund paid = held.requestAndHold(Moment.RESPONSE_RECEIVED);
+        Refund unsent = held.requestAndHold(Moment.SEND_STARTED);
+        Refund cancelled = held.requestAndHold(Moment.SEND_STARTED);
+
+        List.of(paid, unsent, cancelled).forEach(SendActivityIT::pauseAndFailSend);
+        probe.run(cancelled.key()).cancel();
+
+        assertSucceededOnce(paid);
+        assertSucceededOnce(unsent);
+        assertThat(probe.awaitRest(cancelled.key()).state()).isEqualTo("cancelled");
+        assertThat(held.timesPaid(cancelled)).isZero();
+    }
+
+    /** Temporal keeps a paused activity that has failed, although it has no retries, and runs it again when it is unpaused. */
+    private static void pauseAndFailSend(Refund refund) {
+        probe.pauseActivity(refund.key());
+        held.fail(refund);
+        Waits.await()
+                .until(() -> probe.pendingActivity(refund.key()).getState()
+                        == PendingActivityState.PENDING_ACTIVITY_STATE_PAUSED);
+    }
+
+    private static double repeatedSends() {
+        return Metrics.of(stack).sum("refund_calls_refused_total{why=\"already_begun\"");
+    }
+
+    /** Two refunds for each moment. Somebody has just cancelled the second one's workflow. */
+    private static List<Refund> holdAtEveryMoment() {
+        // A cold process is slow, and the held steps must not time out before the fault.
+        assertSucceededOnce(held.request());
+        List<Refund> refunds = new ArrayList<>();
+        for (Moment moment : Moment.values()) {
+            refunds.add(held.requestAndHold(moment));
+            Refund cancelled = held.requestAndHold(moment);
+            probe.run(cancelled.key()).cancel();
+            refunds.add(cancelled.withCancel());
+        }
+        return refunds;
+    }
+
+    private static void assertOutcomes(String fault, List<Refund> refunds) {
+        refunds.forEach(refund -> probe.awaitRest(refund.key()));
+        shop.awaitIdle();
+        for (Refund refund : refunds) {
+            System.out.printf(
+                    "%s %-17s cancel %-5s paid %d  %-30s %s%n",
+                    fault,
+                    refund.moment(),
+                    refund.hasCancel(),
+                    held.timesPaid(refund),
+                    shop.stateAndReason(refund.key()),
+                    shop.attempts(refund.key()));
+        }
+        assertThat(refunds).as("paid twice").noneMatch(refund -> held.timesPaid(refund) > 1);
+        assertThat(refunds).allSatisfy(SendActivityIT::assertOutcome);
+        assertThat(shop.differences()).isEmpty();
+    }
+
+    private static void assertOutcome(Refund refund) {
+        String state = shop.state(refund.key());
+        assertThat(state).isIn(allowedStates(refund));
+        assertThat(held.timesPaid(refund)).isEqualTo(state.equals("succeeded") ? 1 : 0);
+        if (state.equals("manual_review")) {
+            return;
+        }
+        // The newest run must tell the same as the provider. It may have replaced a cancelled one.
+        Waits.await()
+                .alias("the end of the workflow of " + refund)
+                .until(
+                        () -> probe.run(refund.key()).describe().getStatus(),
+                        status -> status == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_COMPLETED
+                                || (status == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_CANCELED
+                                        && state.equals("cancelled")));
+    }
+
+    private static List<String> allowedStates(Refund refund) {
+        return switch (refund.moment()) {
+            case CLAIMED, SEND_STARTED -> List.of(refund.hasCancel() ? "cancelled" : "succeeded");
+            // The call is recorded, and the provider does not have it. Without keys, a resend would not be safe.
+            case CALL_BEGUN, BEFORE_REQUEST -> List.of("manual_review", "succeeded");
+            case RESPONSE_RECEIVED, SEND_FINISHED, COMPLETED, AT_PROVIDER -> List.of("succeeded");
+        };
+    }
+
+    private static void assertSucceededOnce(Refund refund) {
+        assertThat(probe.awaitRest(refund.key()).state()).isEqualTo("succeeded");
+        assertThat(held.timesPaid(refund)).as("times paid").isOne();
+    }
+}

@@ -1,0 +1,264 @@
+package dev.refundfence.app.dispatch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.app.metrics.RefundScene;
+import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.app.temporal.RealTemporal;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowOptions;
+import io.temporal.client.WorkflowStub;
+import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
+import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the dispatcher does with the run of a refund that is due: it starts a missing run, and replaces one that ignores an admission. */
+@Tag("service")
+@Timeout(60)
+class StuckRunTest {
+    private static final String LEASE_IS_OVER = "lease_until = UTC_TIMESTAMP(6) - INTERVAL 1 MINUTE";
+    private static final String ADMISSION_RAN_OUT = "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) - INTERVAL 1 SECOND";
+
+    @AutoClose
+    private static RealTemporal temporal;
+
+    private static WorkflowClient client;
+
+    private final RefundScene scene = new RefundScene();
+    private final long job = scene.accepted();
+    private final RefundKey key = scene.key(job);
+
+    @BeforeAll
+    static void connect() {
+        temporal = RealTemporal.connect();
+        client = temporal.client();
+    }
+
+    @AfterEach
+    void leaveNoRun() {
+        newestRun().terminate("the test is over");
+    }
+
+    @Test
+    void stuck_run_is_woken_and_then_replaced() throws InterruptedException {
+        scene.claimed(job);
+        String stuck = startAndKeepTaskOpen();
+
+        dispatchAfter(LEASE_IS_OVER);
+        assertThat(openRunId()).isEqualTo(stuck);
+
+        dispatchAfter(ADMISSION_RAN_OUT);
+        assertThat(openRunId()).isNotEqualTo(stuck);
+    }
+
+    @Test
+    void run_on_a_wrong_task_queue_is_replaced() throws InterruptedException {
+        start(WorkflowIds.forRefund(key), "refund");
+
+        dispatchAfter(ADMISSION_RAN_OUT);
+
+        assertThat(newestRun().describe().getTaskQueue()).isEqualTo(TaskQueues.REFUNDS);
+    }
+
+    @Test
+    void pending_cancel_is_applied_before_the_replacement() throws InterruptedException {
+        startAndKeepTaskOpen();
+        newestRun().cancel();
+        scene.change(job, ADMISSION_RAN_OUT);
+
+        dispatchUntil(() -> scene.claims.findOpen(key).isEmpty(), client);
+
+        assertThat(SharedTables.SQL
+                        .sql("SELECT state FROM refund_jobs")
+                        .query(String.class)
+                        .single())
+                .isEqualTo("cancelled");
+    }
+
+    /** A claimed refund cannot be cancelled until its claim has ended. */
+    @Test
+    void new_run_inherits_a_pending_cancel() throws InterruptedException {
+        scene.claimed(job);
+        String stuck = startAndKeepTaskOpen();
+        newestRun().cancel();
+
+        dispatchAfter(LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isNotEqualTo(stuck);
+        assertThat(newestRun()
+                        .describe()
+                        .getRawDescription()
+                        .getWorkflowExtendedInfo()
+                        .getCancelRequested())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void run_that_claims_meanwhile_is_kept(boolean isAdmittedAgain) throws InterruptedException {
+        scene.claimed(job);
+        String slow = startAndKeepTaskOpen();
+        scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+        AtomicBoolean hasClaimed = new AtomicBoolean();
+
+        dispatchUntil(hasClaimed::get, clientThatDescribesAfter(() -> {
+            scene.claimed(job);
+            if (isAdmittedAgain) {
+                scene.change(job, "lane = 'admitted', wake_at = UTC_TIMESTAMP(6) + INTERVAL 1 HOUR");
+            }
+            hasClaimed.set(true);
+        }));
+
+        assertThat(openRunId()).isEqualTo(slow);
+    }
+
+    @Test
+    void run_that_waits_for_a_worker_is_kept() throws InterruptedException {
+        scene.claimed(job);
+        String waiting = start();
+
+        dispatchAfter(LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isEqualTo(waiting);
+    }
+
+    /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
+    @Test
+    void run_of_a_key_in_another_case_is_replaced() throws InterruptedException {
+        scene.claimed(job);
+        String twin = WorkflowIds.forRefund(key).toUpperCase(Locale.ROOT);
+        start(twin, TaskQueues.REFUNDS);
+        scene.change(job, LEASE_IS_OVER + ", " + ADMISSION_RAN_OUT);
+        var twinsRun = WorkflowExecution.newBuilder().setWorkflowId(twin).build();
+
+        dispatchUntil(this::isAdmitted, clientThatDescribes(asked -> twinsRun));
+
+        assertThat(client.newUntypedWorkflowStub(twin).describe().getStatus())
+                .isEqualTo(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_TERMINATED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LEASE_IS_OVER, ADMISSION_RAN_OUT})
+    void lost_run_is_restarted(String change) throws InterruptedException {
+        scene.claimed(job);
+        String lost = start();
+        newestRun().terminate("a mistake");
+
+        dispatchAfter(change);
+
+        assertThat(openRunId()).isNotEqualTo(lost);
+    }
+
+    @Test
+    void failed_start_is_repeated() throws InterruptedException {
+        dispatchAfter(ADMISSION_RAN_OUT);
+
+        assertThat(openRunId()).isNotEmpty();
+    }
+
+    /** Changes the refund's row, and runs a dispatcher until it has admitted the refund and handed it over. */
+    private void dispatchAfter(String change) throws InterruptedException {
+        scene.change(job, change);
+        dispatchUntil(this::isAdmitted, client);
+    }
+
+    private void dispatchUntil(BooleanSupplier done, WorkflowClient through) throws InterruptedException {
+        Dispatcher dispatcher = scene.dispatcher(through);
+        dispatcher.start();
+        try {
+            Waits.await().pollInterval(Duration.ofMillis(10)).until(done::getAsBoolean);
+        } finally {
+            dispatcher.stop();
+        }
+        assertThat(dispatcher.awaitEnd(Duration.ofMinutes(1))).isTrue();
+    }
+
+    private static WorkflowClient clientThatDescribesAfter(Runnable meanwhile) {
+        return clientThatDescribes(asked -> {
+            meanwhile.run();
+            return asked;
+        });
+    }
+
+    private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which) {
+        var interceptor = new WorkflowClientInterceptorBase() {
+            @Override
+            public WorkflowClientCallsInterceptor workflowClientCallsInterceptor(WorkflowClientCallsInterceptor next) {
+                return new WorkflowClientCallsInterceptorBase(next) {
+                    @Override
+                    public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
+                        return super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution())));
+                    }
+                };
+            }
+        };
+        return WorkflowClient.newInstance(
+                client.getWorkflowServiceStubs(),
+                WorkflowClientOptions.newBuilder(client.getOptions())
+                        .setInterceptors(interceptor)
+                        .build());
+    }
+
+    private boolean isAdmitted() {
+        return SharedTables.SQL
+                .sql("SELECT COUNT(*) FROM refund_jobs WHERE id = ? AND wake_at > UTC_TIMESTAMP(6)")
+                .param(job)
+                .query(Boolean.class)
+                .single();
+    }
+
+    private String start() {
+        return start(WorkflowIds.forRefund(key), TaskQueues.REFUNDS);
+    }
+
+    private String start(String id, String queue) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setWorkflowId(id)
+                .setTaskQueue(queue)
+                .setWorkflowTaskTimeout(Duration.ofMinutes(2))
+                .build();
+        return client.newUntypedWorkflowStub("RefundWorkflow", options).start().getRunId();
+    }
+
+    private String startAndKeepTaskOpen() {
+        String run = start();
+        // Other tests may have left tasks in this queue.
+        Waits.await()
+                .until(
+                        () -> temporal.takeWorkflowTask(TaskQueues.REFUNDS)
+                                .getWorkflowExecution()
+                                .getRunId(),
+                        run::equals);
+        return run;
+    }
+
+    private WorkflowStub newestRun() {
+        return client.newUntypedWorkflowStub(WorkflowIds.forRefund(key));
+    }
+
+    private String openRunId() {
+        var run = newestRun().describe();
+        assertThat(run.getStatus()).isEqualTo(WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING);
+        return run.getExecution().getRunId();
+    }
+}

@@ -1,0 +1,121 @@
+package dev.refundfence.app.temporal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.activity.RefundActivitiesImpl;
+import dev.refundfence.activity.RequestVerifier;
+import dev.refundfence.activity.WorkflowRequests;
+import dev.refundfence.app.metrics.RefundScene;
+import dev.refundfence.app.startup.SharedTables;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.calls.ProviderCall;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.WorkerSteps;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.ProviderControls;
+import dev.refundfence.engine.fence.FencedCalls;
+import dev.refundfence.engine.fence.FencedWrites;
+import dev.refundfence.engine.inbox.EvidenceInbox;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.RefundWorkflowImpl;
+import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.TaskQueues;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+import io.temporal.worker.WorkerOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The graceful stop of an instance, with the real workflow and database. */
+@Tag("service")
+@Tag("slow")
+@Timeout(120)
+class WorkersTest {
+
+    @AutoClose
+    private final RealTemporal temporal = RealTemporal.connect();
+
+    private final RefundScene scene = new RefundScene();
+    private final Transactions transactions = scene.transactions;
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private final ProviderCall calls = new ProviderCall(
+            new FencedCalls(transactions, any -> provider.contract(), any -> provider.account(), Duration.ofMinutes(1)),
+            provider.alone(),
+            new ProviderControls(transactions),
+            new EvidenceInbox(transactions),
+            System::nanoTime);
+
+    @AutoClose("shutdownNow")
+    private final WorkerFactory stopping = newWorkerFactory();
+
+    @AutoClose("shutdownNow")
+    private final WorkerFactory successor = newWorkerFactory();
+
+    @Test
+    void stop_waits_for_a_send_in_flight() {
+        provider.answersNext(send -> {
+            Waits.await().until(stopping::isShutdown);
+            return provider.carryOut(send);
+        });
+        RefundKey key = scene.key(scene.accepted());
+        var workers = new Workers(stopping, scene.dispatcher(temporal.client()), calls);
+        workers.start();
+        Waits.await().until(() -> !provider.requests().isEmpty());
+
+        workers.stop();
+
+        assertThat(storedOutcomes()).containsExactly("succeeded");
+        successor.start();
+        RefundResult result = temporal.client()
+                .newUntypedWorkflowStub(WorkflowIds.forRefund(key))
+                .getResult(RefundResult.class);
+        assertThat(result.state()).isEqualTo("succeeded");
+        assertThat(provider.requests()).as("one send, and no lookup").hasSize(1);
+    }
+
+    private static List<String> storedOutcomes() {
+        return SharedTables.SQL
+                .sql("SELECT outcome FROM refund_attempts WHERE called_at IS NOT NULL")
+                .query(String.class)
+                .list();
+    }
+
+    private WorkerFactory newWorkerFactory() {
+        WorkerFactory factory = WorkerFactory.newInstance(temporal.client());
+        Worker worker = factory.newWorker(
+                TaskQueues.REFUNDS,
+                WorkerOptions.newBuilder()
+                        .setDefaultDeadlockDetectionTimeout(
+                                Duration.ofSeconds(10).toMillis())
+                        .build());
+        worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
+        worker.registerActivitiesImplementations(activities());
+        return factory;
+    }
+
+    private RefundActivitiesImpl activities() {
+        var requests = new RefundRequests(
+                StoreFixture.intake(transactions, any -> provider.contract()),
+                new Payments(transactions),
+                new Registrations(transactions, provider.alone()));
+        return new RefundActivitiesImpl(
+                new WorkflowRequests(new RequestVerifier(Map.of(), false), requests),
+                new Withdrawals(transactions),
+                scene.claims,
+                scene.admissions,
+                scene.balances,
+                new WorkerSteps(calls, new FencedWrites(transactions, "worker-1", any -> provider.contract())),
+                refund -> "/desk");
+    }
+}
