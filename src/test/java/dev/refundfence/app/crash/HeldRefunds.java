@@ -48,6 +48,10 @@ final class HeldRefunds {
 
     /** Holds the first thread that reaches it. All others pass. */
     private record Hold(Moment moment, CompletableFuture<Void> reached, CompletableFuture<String> reply) {
+        Hold(Moment moment) {
+            this(moment, new CompletableFuture<>(), new CompletableFuture<>());
+        }
+
         String await() {
             return reached.complete(null) ? reply.join() : "go";
         }
@@ -56,6 +60,7 @@ final class HeldRefunds {
     private final Shop shop;
     private final FakeStripe stripe;
     private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+    private final Map<String, Hold> hangingClaims = new ConcurrentHashMap<>();
     private long payments;
 
     HeldRefunds(Shop shop, FakeStripe stripe, PausePointServer pausePoints) {
@@ -73,8 +78,18 @@ final class HeldRefunds {
 
     /** Returns when the refund has reached the moment. */
     Refund requestAndHold(Moment moment) {
+        return requestAndHold(newPayment(), moment);
+    }
+
+    /** The first try of the refund's claim hangs until it times out, which takes longer than one workflow task. */
+    Refund requestWithSlowClaimAndHold(Moment moment) {
         String key = newPayment();
-        var hold = new Hold(moment, new CompletableFuture<>(), new CompletableFuture<>());
+        hangingClaims.put(key, new Hold(moment));
+        return requestAndHold(key, moment);
+    }
+
+    private Refund requestAndHold(String key, Moment moment) {
+        var hold = new Hold(moment);
         holds.put(key, hold);
         // In the background, because the response can wait for the step that is held.
         var unused = CompletableFuture.runAsync(
@@ -90,6 +105,7 @@ final class HeldRefunds {
 
     void releaseAll() {
         holds.values().forEach(hold -> hold.reply().complete("go"));
+        hangingClaims.values().forEach(hold -> hold.reply().complete("throw"));
     }
 
     /** The provider's own count. */
@@ -106,7 +122,11 @@ final class HeldRefunds {
     }
 
     private String holdStep(Arrival arrival) {
-        Hold hold = holds.get(arrival.refund().substring(arrival.refund().lastIndexOf('/') + 1));
+        String key = arrival.refund().substring(arrival.refund().lastIndexOf('/') + 1);
+        if (arrival.step().equals("claim") && hangingClaims.containsKey(key)) {
+            return hangingClaims.get(key).await();
+        }
+        Hold hold = holds.get(key);
         boolean isHeld = hold != null
                 && hold.moment().step.equals(arrival.step())
                 && hold.moment().point.equals(arrival.point());

@@ -150,17 +150,31 @@ class SendActivityIT {
         assertThat(shop.attempts(refund.key())).as("needed no lookup").endsWith("send succeeded");
     }
 
+    /** The new run repeats the claim with a new id, and finds the refund taken. */
+    @Test
+    void reset_does_not_claim_again() {
+        Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
+        var logs = new ProcessLogs(folder);
+        long claims = logs.ended(refund.key(), "claim");
+
+        assertThat(probe.reset(refund.key(), "send")).isTrue();
+        Waits.await().until(() -> logs.ended(refund.key(), "claim") > claims);
+        held.releaseAll();
+
+        assertSucceededOnce(refund);
+    }
+
+    /** A slow claim has its id from an earlier workflow task, so the new run gets the same fence, and repeats the send. */
     @Test
     void reset_does_not_send_again() {
-        Refund refund = held.requestAndHold(Moment.BEFORE_REQUEST);
+        Refund refund = held.requestWithSlowClaimAndHold(Moment.BEFORE_REQUEST);
         double before = repeatedSends();
 
         assertThat(probe.reset(refund.key(), "send")).isTrue();
         Waits.await().until(() -> repeatedSends() > before || held.timesPaid(refund) > 0);
         held.releaseAll();
 
-        shop.await(
-                "the response", refund.key(), () -> shop.attempts(refund.key()).contains("send succeeded"));
+        shop.await("the response", refund.key(), () -> shop.attempts(refund.key()).contains("send succeeded"));
         shop.awaitState(refund.key(), "succeeded");
         assertSucceededOnce(refund);
         assertThat(repeatedSends()).isEqualTo(before + 1);
@@ -259,7 +273,8 @@ class SendActivityIT {
         return switch (refund.moment()) {
             case CLAIMED, SEND_STARTED -> List.of(refund.hasCancel() ? "cancelled" : "succeeded");
             // The call is recorded, and the provider does not have it. Without keys, a resend would not be safe.
-            case CALL_BEGUN, BEFORE_REQUEST -> List.of("manual_review", "succeeded");
+            // A frozen worker later makes the call, or reports that it has not.
+            case CALL_BEGUN, BEFORE_REQUEST -> refund.hasCancel() ? List.of("manual_review", "succeeded", "cancelled") : List.of("manual_review", "succeeded");
             case RESPONSE_RECEIVED, SEND_FINISHED, COMPLETED, AT_PROVIDER -> List.of("succeeded");
         };
     }

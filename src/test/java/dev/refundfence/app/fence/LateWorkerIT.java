@@ -86,7 +86,7 @@ class LateWorkerIT {
         forceTakeoverAndAwaitSuccess(held);
 
         assertThat(beginSend.get()).isInstanceOf(BeginAnswer.Superseded.class);
-        assertThat(writes.write(held.fence(), Verdict.RESCHEDULE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
+        assertThat(writes.write(held.fence(), Verdict.COMPLETE).result()).isEqualTo(WriteAnswer.Result.SUPERSEDED);
         isPaidAndBookedOnce(held);
     }
 

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -44,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 class WorkersTest {
 
     @AutoClose
-    private final RealTemporal temporal = RealTemporal.connect();
+    private static RealTemporal temporal;
 
     private final RefundScene scene = new RefundScene();
     private final Transactions transactions = scene.transactions;
@@ -61,6 +62,11 @@ class WorkersTest {
 
     @AutoClose("shutdownNow")
     private final WorkerFactory successor = newWorkerFactory();
+
+    @BeforeAll
+    static void connect() {
+        temporal = RealTemporal.connect();
+    }
 
     @Test
     void stop_waits_for_a_send_in_flight() {
