@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.NestedExceptionUtils;
@@ -147,9 +148,15 @@ public final class Dispatcher {
     }
 
     private void startOrWakeWorkflow(Admissions.AdmittedRefund refund) {
-        if (refund.previousAdmissionExpired()) {
-            terminateRunIfStuck(refund);
+        WorkflowExecutionDescription stuck = refund.previousAdmissionExpired() ? findStuckRun(refund) : null;
+        if (stuck != null) {
+            replaceRun(refund, stuck);
+        } else {
+            startOrWake(refund);
         }
+    }
+
+    private void startOrWake(Admissions.AdmittedRefund refund) {
         if (refund.attempt() > 0) {
             RefundStarts.wakeOrStart(client, refund.request());
         } else {
@@ -157,36 +164,53 @@ public final class Dispatcher {
         }
     }
 
-    // Terminates a workflow run that was started for a due refund, but has not claimed it in time. Temporal keeps
-    // giving a run's tasks to the same worker, even one that hangs; a new run may get another worker.
-    private void terminateRunIfStuck(Admissions.AdmittedRefund refund) {
+    // Finds a run that was woken for a due refund, but has not claimed it in time. Temporal keeps giving a run's tasks
+    // to the same worker, even one that hangs, and a paused activity never times out.
+    private @Nullable WorkflowExecutionDescription findStuckRun(Admissions.AdmittedRefund refund) {
         RefundKey key = refund.request().key();
+        WorkflowExecutionDescription run;
         try {
-            WorkflowExecutionDescription run =
-                    client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).describe();
-            // Temporal on MySQL may answer for aB1 with the run of Ab1, which will never claim aB1. It shows a stale
-            // copy of that run, which seems to wait for a worker for ever.
-            boolean isOfAnotherRefund = !run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
-            boolean hasNoWorker = !run.getTaskQueue().equals(TaskQueues.REFUNDS);
-            // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its
-            // refund meanwhile.
-            if (run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                    && (isOfAnotherRefund || hasNoWorker || !isWaitingForFreeWorker(run.getRawDescription()))
-                    && admissions.isUnclaimed(refund)) {
-                // The new run would not know that somebody has cancelled this one.
-                if (!isOfAnotherRefund
-                        && run.getRawDescription().getWorkflowExtendedInfo().getCancelRequested()) {
-                    withdrawals.cancelFromWorkflow(key);
-                }
-                client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
-                                .setWorkflowExecution(run.getExecution())
-                                .build())
-                        .terminate(
-                                "The refund goes on in a new run with the same id, because this run did not claim it in time.");
-                LOG.warn("the run of refund {} did not claim it and is replaced", key);
-            }
+            run = client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).describe();
         } catch (WorkflowNotFoundException none) {
-            LOG.debug("refund {} has no run to terminate", key, none);
+            LOG.debug("refund {} has no run", key, none);
+            return null;
+        }
+        boolean hasNoWorker = !run.getTaskQueue().equals(TaskQueues.REFUNDS);
+        // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its refund
+        // meanwhile.
+        boolean isStuck = run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
+                && (!isRunOf(key, run) || hasNoWorker || !isWaitingForFreeWorker(run.getRawDescription()))
+                && admissions.isUnclaimed(refund);
+        return isStuck ? run : null;
+    }
+
+    // Temporal on MySQL may return the run of Ab1 for aB1. That is a stale copy, which seems to wait for a worker forever.
+    private static boolean isRunOf(RefundKey key, WorkflowExecutionDescription run) {
+        return run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
+    }
+
+    private void replaceRun(Admissions.AdmittedRefund refund, WorkflowExecutionDescription stuck) {
+        RefundKey key = refund.request().key();
+        boolean isCancelRequested = isRunOf(key, stuck)
+                && stuck.getRawDescription().getWorkflowExtendedInfo().getCancelRequested();
+        if (isCancelRequested) {
+            // Before the new run starts, because it could send the refund at once.
+            withdrawals.cancelFromWorkflow(key);
+        }
+        try {
+            client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
+                            .setWorkflowExecution(stuck.getExecution())
+                            .build())
+                    .terminate("The refund continues in a new run with the same id, because this run did not claim it in time.");
+            LOG.warn("the run of refund {} did not claim it and is replaced", key);
+            startOrWake(refund);
+            if (isCancelRequested) {
+                // A refund that is still claimed could not be cancelled above. The new run looks it up first, and then
+                // cancels it or reports that it is too late.
+                client.newUntypedWorkflowStub(WorkflowIds.forRefund(key)).cancel();
+            }
+        } catch (WorkflowNotFoundException ended) {
+            LOG.debug("the run of refund {} has ended meanwhile", key, ended);
         }
     }
 
