@@ -184,7 +184,8 @@ public final class Dispatcher {
         return isStuck ? run : null;
     }
 
-    // Temporal on MySQL may return the run of Ab1 for aB1. That is a stale copy, which seems to wait for a worker forever.
+    // Temporal on MySQL may return the run of Ab1 for aB1. That is a stale copy, which seems to wait for a worker
+    // forever.
     private static boolean isRunOf(RefundKey key, WorkflowExecutionDescription run) {
         return run.getExecution().getWorkflowId().equals(WorkflowIds.forRefund(key));
     }
@@ -201,7 +202,8 @@ public final class Dispatcher {
             client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                             .setWorkflowExecution(stuck.getExecution())
                             .build())
-                    .terminate("The refund continues in a new run with the same id, because this run did not claim it in time.");
+                    .terminate(
+                            "The refund continues in a new run with the same id, because this run did not claim it in time.");
             LOG.warn("the run of refund {} did not claim it and is replaced", key);
             startOrWake(refund);
             if (isCancelRequested) {

@@ -19,8 +19,9 @@ record ProcessLogs(Path folder) {
     private static final long POLL_INTERVAL = Duration.ofMillis(100).toNanos();
 
     private static final Pattern WRITE =
-            Pattern.compile("\"(complete|reschedule|fail|manualReview) (answered|returned) .*SUPERSEDED");
-    private static final Pattern CALL = Pattern.compile("\"(send|reconcile) (answered|returned) .*(SUPERSEDED|already_begun)");
+            Pattern.compile("\"(complete|reschedule|fail|manualReview) returned .*SUPERSEDED");
+    private static final Pattern CALL =
+            Pattern.compile("\"(send|reconcile) returned .*(SUPERSEDED|already_begun)");
 
     /** The number of writes that were refused as superseded. */
     long blockedWrites() {
@@ -34,7 +35,7 @@ record ProcessLogs(Path folder) {
 
     /** The number of refused writes and calls of one refund. */
     long blocked(String operationKey) {
-        return count(Pattern.compile(" (answered|returned) .*(SUPERSEDED|already_begun).*/" + operationKey + "\""));
+        return count(Pattern.compile(" returned .*(SUPERSEDED|already_begun).*/" + operationKey + "\""));
     }
 
     /** Waits until the step has ended more than {@code before} times. Gives up silently, because an aborted step logs nothing. */
@@ -47,7 +48,7 @@ record ProcessLogs(Path folder) {
 
     /** How often this step of the refund has ended, with any result. */
     long ended(String operationKey, String step) {
-        String end = step + " (answered|returned)|step " + step + " failed with";
+        String end = step + " returned|step " + step + " failed with";
         return count(Pattern.compile("\"(" + end + ") .*/" + operationKey + "\""));
     }
 

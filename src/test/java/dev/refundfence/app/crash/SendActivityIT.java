@@ -174,7 +174,8 @@ class SendActivityIT {
         Waits.await().until(() -> repeatedSends() > before || held.timesPaid(refund) > 0);
         held.releaseAll();
 
-        shop.await("the response", refund.key(), () -> shop.attempts(refund.key()).contains("send succeeded"));
+        shop.await(
+                "the response", refund.key(), () -> shop.attempts(refund.key()).contains("send succeeded"));
         shop.awaitState(refund.key(), "succeeded");
         assertSucceededOnce(refund);
         assertThat(repeatedSends()).isEqualTo(before + 1);
@@ -274,7 +275,10 @@ class SendActivityIT {
             case CLAIMED, SEND_STARTED -> List.of(refund.hasCancel() ? "cancelled" : "succeeded");
             // The call is recorded, and the provider does not have it. Without keys, a resend would not be safe.
             // A frozen worker later makes the call, or reports that it has not.
-            case CALL_BEGUN, BEFORE_REQUEST -> refund.hasCancel() ? List.of("manual_review", "succeeded", "cancelled") : List.of("manual_review", "succeeded");
+            case CALL_BEGUN, BEFORE_REQUEST ->
+                refund.hasCancel()
+                        ? List.of("manual_review", "succeeded", "cancelled")
+                        : List.of("manual_review", "succeeded");
             case RESPONSE_RECEIVED, SEND_FINISHED, COMPLETED, AT_PROVIDER -> List.of("succeeded");
         };
     }
