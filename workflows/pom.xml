@@ -8,7 +8,7 @@
     <version>0.3.0-SNAPSHOT</version>
   </parent>
   <artifactId>refund-fence-workflows</artifactId>
-  <description>What crosses Temporal: the workflows, their activities' interface, their payloads and the client that starts them.</description>
+  <description>The refund workflow, the interface of its activities, its payloads and the client that starts it.</description>
 
   <properties>
     <maven.compiler.release>${client.release}</maven.compiler.release>

@@ -1,5 +1,5 @@
 <configuration>
-  <!-- Scripted failures are part of these tests: only what nobody planned is worth a line. -->
+  <!-- These tests cause failures on purpose, so only errors are logged. -->
   <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
     <encoder><pattern>%level %logger{0} %msg%n</pattern></encoder>
   </appender>

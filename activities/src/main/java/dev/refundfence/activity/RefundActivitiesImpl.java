@@ -54,7 +54,8 @@ public record RefundActivitiesImpl(
                     case CancelAnswer.InProgress busy -> CancelResult.TRY_LATER;
                     case CancelAnswer.Cancelled cancelled -> CancelResult.CANCELLED;
                     case CancelAnswer.CancelledBeforeRequest successor -> CancelResult.CANCELLED;
-                    case CancelAnswer.NotFound nothingToPay -> CancelResult.CANCELLED;
+                    // A restore may have lost a refund that was paid.
+                    case CancelAnswer.NotFound lost -> CancelResult.TOO_LATE;
                 };
             } catch (RecoveryModeException noCancelsNow) {
                 // Not retried here, because the run must keep looking its refund up during recovery.

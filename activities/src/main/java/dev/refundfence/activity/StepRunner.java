@@ -2,7 +2,6 @@ package dev.refundfence.activity;
 
 import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DatabaseFailedException;
-import dev.refundfence.workflow.contract.RefundActivities.FailureTypes;
 import io.temporal.activity.Activity;
 import io.temporal.failure.ApplicationFailure;
 import java.util.function.Supplier;
@@ -16,6 +15,12 @@ import org.slf4j.MDC;
  */
 final class StepRunner {
 
+    /** The failure type if the database was unreachable or rolled the step back. */
+    private static final String DATABASE_UNAVAILABLE = "DatabaseUnavailable";
+
+    /** The failure type if the connection was lost during COMMIT. The retry finds out whether the step committed. */
+    private static final String COMMIT_UNKNOWN = "CommitUnknown";
+
     private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
 
     private StepRunner() {}
@@ -26,12 +31,12 @@ final class StepRunner {
         try (MDC.MDCCloseable workflow = MDC.putCloseable("refund", workflowId);
                 MDC.MDCCloseable name = MDC.putCloseable("step", step)) {
             T result = body.get();
-            LOG.debug("{} answered {}", step, result);
+            LOG.debug("{} returned {}", step, result);
             return result;
         } catch (CommitUnknownException e) {
-            throw failure(FailureTypes.COMMIT_UNKNOWN, step, e);
+            throw failure(COMMIT_UNKNOWN, step, e);
         } catch (DatabaseFailedException e) {
-            throw failure(FailureTypes.DATABASE, step, e);
+            throw failure(DATABASE_UNAVAILABLE, step, e);
         }
     }
 

@@ -15,9 +15,8 @@ final class ActivityStubs {
     // Longer than a wait for a row lock plus a reconnect.
     private static final Duration DATABASE_TIMEOUT = Duration.ofSeconds(10);
 
-    // Accepting a request may read its payment at the provider, in several requests that each have their own timeout.
-    // With
-    // a shorter limit, the step would be repeated for as long as the provider is slow.
+    // Accepting a request may read its payment at the provider, in several calls that each have their own timeout.
+    // With a shorter limit, the step would be repeated for as long as the provider is slow.
     private static final Duration ACCEPT_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration MIN_CALL_TIMEOUT = Duration.ofSeconds(1);
@@ -55,6 +54,7 @@ final class ActivityStubs {
                 RefundActivities.class, localOptions(DATABASE_TIMEOUT).build());
     }
 
+    /** Like {@link #databaseSteps}, with time to read the payment at the provider. */
     static RefundActivities acceptStep() {
         return Workflow.newLocalActivityStub(
                 RefundActivities.class,

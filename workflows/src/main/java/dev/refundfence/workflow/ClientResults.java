@@ -5,7 +5,6 @@ import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundResult;
 import dev.refundfence.workflow.contract.RefundView;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -27,11 +26,11 @@ final class ClientResults {
 
     private ClientResults() {}
 
-    static AcceptResult toClient(AcceptAnswer answer) {
+    static AcceptResult toAcceptResult(AcceptAnswer answer) {
         if (answer instanceof AcceptAnswer.Refused refused) {
             return new AcceptResult(
                     AcceptResult.REFUSED,
-                    stateAfterRefusal(refused.code()),
+                    isStored(answer) ? RefundState.FAILED.word() : null,
                     refused.code().word(),
                     withWorkflowFieldNames(refused.message()));
         }
@@ -42,11 +41,13 @@ final class ClientResults {
                     KEY_CONFLICT_CODE,
                     withWorkflowFieldNames(AcceptAnswer.Conflict.MESSAGE));
         }
+        if (answer instanceof AcceptAnswer.Accepted accepted) {
+            return new AcceptResult(
+                    AcceptResult.ACCEPTED, accepted.refund().state().word(), null, null);
+        }
+        RefundStatus storedBefore = ((AcceptAnswer.AlreadyAccepted) answer).refund();
         return new AcceptResult(
-                answer instanceof AcceptAnswer.Accepted ? AcceptResult.ACCEPTED : AcceptResult.ALREADY_ACCEPTED,
-                stateName(Objects.requireNonNull(acceptedRefund(answer))),
-                null,
-                null);
+                AcceptResult.ALREADY_ACCEPTED, storedBefore.state().word(), null, null);
     }
 
     static RefundView toView(RefundStatus status) {
@@ -66,31 +67,23 @@ final class ClientResults {
                 : !(answer instanceof AcceptAnswer.Conflict);
     }
 
-    /** The refund that this or an earlier request stored; null after a refusal or a conflict. */
-    private static @Nullable RefundStatus acceptedRefund(AcceptAnswer answer) {
-        if (answer instanceof AcceptAnswer.Accepted now) {
-            return now.refund();
-        }
-        return answer instanceof AcceptAnswer.AlreadyAccepted before ? before.refund() : null;
-    }
-
-    /** The result of a closed refund. {@code refusal} is the message with which its request was refused; null if this run saw none. */
+    /** The result of a closed refund. {@code rejection} says why its request was rejected; null if this run saw no rejection. */
     static RefundResult toResult(
-            RefundKey key, RefundStatus refund, @Nullable String refusal, @Nullable String deskUrl) {
+            RefundKey key, RefundStatus refund, @Nullable String rejection, @Nullable String deskUrl) {
         boolean isPaid = refund.state() == RefundState.SUCCEEDED;
-        Money asked = refund.amount();
-        Money moved = Objects.requireNonNullElse(refund.moved(), asked);
+        Money requested = refund.amount();
+        Money moved = Objects.requireNonNullElse(refund.moved(), requested);
         return new RefundResult(
                 refund.state().word(),
                 isPaid
                         ? moved + " was refunded at " + refund.provider()
-                        : Objects.requireNonNullElse(refusal, whyUnpaid(refund)),
+                        : Objects.requireNonNullElse(rejection, whyUnpaid(refund)),
                 key.operationKey().value(),
                 refund.paymentId(),
-                asked.minor(),
-                asked.currency(),
+                requested.minor(),
+                requested.currency(),
                 isPaid ? moved.minor() : null,
-                isPaid && !moved.currency().equals(asked.currency()) ? moved.currency() : null,
+                isPaid && !moved.currency().equals(requested.currency()) ? moved.currency() : null,
                 refund.providerRefundId(),
                 isPaid ? null : refund.reason(),
                 deskUrl);
@@ -113,13 +106,5 @@ final class ClientResults {
                 .replaceAll(name -> NEXT_WORD
                         .matcher(name.group())
                         .replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT)));
-    }
-
-    private static String stateName(RefundStatus status) {
-        return status.state().word();
-    }
-
-    private static @Nullable String stateAfterRefusal(RefusalCode code) {
-        return code.isStoredAsFailedRefund() ? RefundState.FAILED.word() : null;
     }
 }

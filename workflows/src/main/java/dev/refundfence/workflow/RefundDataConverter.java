@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.workflow.contract.RefundRequest;
-import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.DataConverter;
 import io.temporal.common.converter.DefaultDataConverter;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import io.temporal.payload.context.SerializationContext;
 import java.lang.reflect.Type;
+import java.util.Optional;
 
 /**
  * The workers' data converter: plain JSON that is readable in the UI. Callers keep Temporal's default converter.
@@ -31,14 +32,16 @@ public final class RefundDataConverter extends DefaultDataConverter {
         return new RefundDataConverter().withPayloadConverterOverrides(new JacksonJsonPayloadConverter(mapper()));
     }
 
+    /** Reads the arguments of a workflow, an update or an activity. */
     @Override
-    public <T> T fromPayload(Payload payload, Class<T> valueClass, Type valueType) {
-        return valueClass == RefundRequest.class
-                ? valueClass.cast(RequestDecoder.decode(payload))
-                : super.fromPayload(payload, valueClass, valueType);
+    public Object[] fromPayloads(Optional<Payloads> arguments, Class<?>[] classes, Type[] types) {
+        if (classes.length == 1 && classes[0] == RefundRequest.class) {
+            return new Object[] {RequestDecoder.decode(arguments.orElse(Payloads.getDefaultInstance()))};
+        }
+        return super.fromPayloads(arguments, classes, types);
     }
 
-    /** Returns this converter. The inherited method would return a plain copy, without {@link #fromPayload}. */
+    /** Returns this converter. The inherited method would return a plain copy, without {@link #fromPayloads}. */
     @Override
     public DataConverter withContext(SerializationContext context) {
         return this;

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.CallReport.Verdict;
 import dev.refundfence.refund.ClaimAnswer;
 import dev.refundfence.refund.Fence;
@@ -20,6 +21,7 @@ import io.temporal.failure.ActivityFailure;
 import io.temporal.workflow.Workflow;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,24 +31,25 @@ import org.jspecify.annotations.Nullable;
  * refund, but cannot pay it twice.
  */
 public final class RefundWorkflowImpl implements RefundWorkflow {
-    // A refund that is queued, held or in review has no due time, and waits for a signal. If a restore has lost its
-    // row,
-    // no signal comes, and this timer ends the run.
+    // A refund that is queued, held or in review has no due time, and waits for a signal.
+    // This timer ends the wait if no signal comes, for example because a restore has lost the refund.
     private static final Duration RECHECK_INTERVAL = Duration.ofDays(1);
 
     private final RefundActivities database = ActivityStubs.databaseSteps();
     private final RequestHandler requests = new RequestHandler();
     private final CancellationHandler cancellation = new CancellationHandler(this::wake);
     private final RunDisplay display = new RunDisplay();
-    // Whether the refund may have changed since the last claim.
+
+    // Set when the refund may have changed since the last claim. The run then neither sleeps nor ends.
     private boolean woken;
 
     @Override
     public RefundResult run(RefundRequest request) {
-        return cancellation.runUninterrupted(() -> process(requests.acceptInput(request)));
+        return cancellation.runUninterrupted(() -> processRefund(request));
     }
 
-    private RefundResult process(RefundKey key) {
+    private RefundResult processRefund(RefundRequest request) {
+        RefundKey key = requests.acceptInput(request);
         while (true) {
             woken = false;
             cancellation.cancelRefundIfRequested(key);
@@ -55,34 +58,39 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
             RefundStatus refund = RunFailures.requireFound(key, claim);
             if (claim.fence() != null) {
                 Verdict verdict = sendOrReconcile(claim.fence(), requireNonNull(claim.permits()), refund);
-                refund = writeResult(claim.fence(), verdict, refund);
+                refund = writeResult(claim.fence(), verdict).orElse(refund);
             }
 
             Workflow.await(Workflow::isEveryHandlerFinished);
-            if (refund.state().isClosed() && !woken && !cancellation.isPending()) {
-                display.showClosed(key, refund);
-                return ClientResults.toResult(key, refund, requests.rejectionMessage(), claim.deskUrl());
+            if (refund.state().isClosed() && !woken) {
+                return finish(key, refund, claim.deskUrl());
             }
             sleepUntilDueOrWoken(key, refund, claim.deskUrl());
             continueAsNewIfHistoryIsLong(key, refund);
         }
     }
 
+    /** Calls the provider once. The verdict names the activity that writes the result. */
     private Verdict sendOrReconcile(Fence fence, Permits permits, RefundStatus refund) {
-        // Right after a claim, dueIn is the rest of that claim's lease.
-        RefundActivities provider =
-                ActivityStubs.providerCall(display.showCall(refund), requireNonNull(refund.dueIn()));
+        boolean isSend = refund.nextAction() == NextAction.SEND;
+        if (isSend && cancellation.isRequested()) {
+            // Give the claim back unused, and cancel the refund in the next pass.
+            wake();
+            return Verdict.RESCHEDULE;
+        }
+        Duration restOfLease = requireNonNull(refund.dueIn());
+        RefundActivities provider = ActivityStubs.providerCall(display.showCall(refund), restOfLease);
         try {
-            return refund.nextAction() == NextAction.SEND
-                    ? provider.send(fence, permits).verdict()
-                    : provider.reconcile(fence, permits).verdict();
+            CallReport report = isSend ? provider.send(fence, permits) : provider.reconcile(fence, permits);
+            return report.verdict();
         } catch (ActivityFailure outcomeUnknown) {
             // Unknown is not failed. The database knows whether the call began, and schedules a lookup if it did.
             return Verdict.RESCHEDULE;
         }
     }
 
-    private RefundStatus writeResult(Fence fence, Verdict verdict, RefundStatus claimed) {
+    /** Ends the claim. Returns the refund's new status, or nothing if a newer claim has replaced ours. */
+    private Optional<RefundStatus> writeResult(Fence fence, Verdict verdict) {
         WriteAnswer written = switch (verdict) {
             case COMPLETE -> database.complete(fence);
             case RESCHEDULE -> database.reschedule(fence);
@@ -93,20 +101,25 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         };
         if (written.newVerdict() != null) {
             // The evidence has changed since the call, for example by a webhook, so nothing was written.
-            return writeResult(fence, written.newVerdict(), claimed);
+            return writeResult(fence, written.newVerdict());
         }
-        if (written.refund() == null) {
-            // A newer claim has replaced ours. The next claim tells what has become of the refund.
-            woken = true;
-            return claimed;
+        if (written.result() == WriteAnswer.Result.SUPERSEDED) {
+            // Claim again at once, to learn what has become of the refund.
+            wake();
         }
-        return written.refund();
+        return Optional.ofNullable(written.refund());
+    }
+
+    private RefundResult finish(RefundKey key, RefundStatus refund, @Nullable String deskUrl) {
+        cancellation.replaceRunIfCancelCameTooLate(key, refund.state());
+        display.showClosed(key, refund);
+        return ClientResults.toResult(key, refund, requests.rejectionMessage(), deskUrl);
     }
 
     private void sleepUntilDueOrWoken(RefundKey key, RefundStatus refund, @Nullable String deskUrl) {
-        Duration wait = Objects.requireNonNullElse(refund.dueIn(), RECHECK_INTERVAL);
+        Duration wait = cancellation.limitWait(Objects.requireNonNullElse(refund.dueIn(), RECHECK_INTERVAL));
         if (!woken && !wait.isZero()) {
-            String summary = display.showWait(key, refund, deskUrl, cancellation.isPending());
+            String summary = display.showWait(key, refund, deskUrl, cancellation.isRequested());
             Timers.sleepUnless(() -> woken, wait, summary);
         }
     }
@@ -114,6 +127,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private void continueAsNewIfHistoryIsLong(RefundKey key, RefundStatus refund) {
         if (Workflow.getInfo().isContinueAsNewSuggested()) {
             Workflow.await(Workflow::isEveryHandlerFinished);
+            // A new run would not know of the cancellation.
             if (!cancellation.isRequested()) {
                 Workflow.continueAsNew(StoredRefundInput.of(key, refund.amount(), refund.paymentId()));
             }

@@ -11,9 +11,11 @@ import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.google.protobuf.ByteString;
 import dev.refundfence.refund.OperatorText;
+import dev.refundfence.refund.ProviderFields;
 import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import io.temporal.api.common.v1.Payload;
+import io.temporal.api.common.v1.Payloads;
 import io.temporal.common.converter.EncodingKeys;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import io.temporal.failure.ApplicationFailure;
@@ -31,11 +33,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequestDecoder {
     private static final String JSON_ENCODING = "json/plain";
+    private static final String EXPECTED_INPUT =
+            "expected one JSON object with caller, operationKey, paymentId, amountMinor and currency";
     private static final ObjectMapper STRICT = strictMapper();
 
     private RequestDecoder() {}
 
-    static RefundRequest decode(Payload payload) {
+    static RefundRequest decode(Payloads arguments) {
+        if (arguments.getPayloadsCount() != 1) {
+            throw invalid("input: " + EXPECTED_INPUT + ", but got " + arguments.getPayloadsCount() + " arguments");
+        }
+        Payload payload = arguments.getPayloads(0);
         String encoding = payload.getMetadataOrDefault(EncodingKeys.METADATA_ENCODING_KEY, ByteString.EMPTY)
                 .toStringUtf8();
         if (!encoding.equals(JSON_ENCODING) && !encoding.equals("binary/null")) {
@@ -46,7 +54,7 @@ final class RequestDecoder {
         try {
             RefundRequest request = STRICT.readValue(payload.getData().toByteArray(), RefundRequest.class);
             if (request == null) {
-                throw invalid("input: " + RefundRequest.EXPECTED_INPUT);
+                throw invalid("input: " + EXPECTED_INPUT);
             }
             return request;
         } catch (UnrecognizedPropertyException unknown) {
@@ -58,21 +66,24 @@ final class RequestDecoder {
         } catch (MismatchedInputException wrongType) {
             throw invalid(
                     wrongType.getPath().isEmpty()
-                            ? "input: " + RefundRequest.EXPECTED_INPUT
+                            ? "input: " + EXPECTED_INPUT
                             : field(wrongType) + ": expected " + describe(wrongType.getTargetType()));
         } catch (JsonMappingException wrongValue) {
             throw invalid(field(wrongValue) + ": malformed, out of range or given twice");
         } catch (IOException notJson) {
-            throw invalid("input: not valid JSON, or a field is given twice; " + RefundRequest.EXPECTED_INPUT);
+            throw invalid("input: not valid JSON, or a field is given twice; " + EXPECTED_INPUT);
         }
     }
 
     /** Such as {@code payment.earlierRefunds.0.amountMinor}. */
     private static String field(JsonMappingException error) {
-        String path = error.getPath().stream()
-                .map(step -> step.getFieldName() == null ? String.valueOf(step.getIndex()) : step.getFieldName())
-                .collect(Collectors.joining("."));
-        return path.isEmpty() ? "input" : OperatorText.oneLine(path);
+        String path = "input";
+        for (JsonMappingException.Reference step : error.getPath()) {
+            String name = step.getFieldName() == null ? String.valueOf(step.getIndex()) : step.getFieldName();
+            // Callers choose the names in metadata, so a name can be personal data too.
+            path = ProviderFields.pathOf(path, name);
+        }
+        return OperatorText.oneLine(path.replaceFirst("^input\\.", ""));
     }
 
     private static String describe(@Nullable Class<?> type) {

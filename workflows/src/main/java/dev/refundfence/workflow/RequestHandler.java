@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.AcceptAnswer;
-import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundRequestValidator;
 import dev.refundfence.workflow.contract.RefundWorkflow.AcceptResult;
@@ -23,9 +22,9 @@ final class RequestHandler {
     private @Nullable String rejectionMessage;
 
     /** Stores the run's input, unless that only names a stored refund. Throws one of {@link RunFailures} if the request is rejected. */
-    RefundKey acceptInput(@Nullable RefundRequest input) {
+    RefundKey acceptInput(RefundRequest input) {
         try {
-            return acceptOrThrow(requirePresent(input));
+            return acceptOrThrow(input);
         } catch (ApplicationFailure rejected) {
             // An update that came with the input gets its response first.
             Workflow.await(Workflow::isEveryHandlerFinished);
@@ -34,15 +33,16 @@ final class RequestHandler {
     }
 
     private RefundKey acceptOrThrow(RefundRequest input) {
+        // A malformed key is null here. The activity rejects it, as it does every other malformed field.
         RefundKey key = RefundRequestValidator.keyIfValid(input);
         if (key != null) {
-            RunFailures.requireRunOf(key);
+            RunFailures.requireValidStart(key);
             if (input.isKeyOnly()) {
                 return key;
             }
         }
         AcceptAnswer answer = accept(input);
-        AcceptResult result = ClientResults.toClient(answer);
+        AcceptResult result = ClientResults.toAcceptResult(answer);
         if (!ClientResults.isStored(answer)) {
             throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
         }
@@ -50,13 +50,13 @@ final class RequestHandler {
         return requireNonNull(key);
     }
 
-    AcceptResult acceptUpdate(@Nullable RefundRequest update) {
-        RefundRequest request = requirePresent(update);
+    /** Stores the update's request. A rejection is part of the result, and does not affect the run. */
+    AcceptResult acceptUpdate(RefundRequest request) {
         RefundKey key = RefundRequestValidator.keyIfValid(request);
         if (key != null) {
-            RunFailures.requireUpdateOf(key);
+            RunFailures.requireValidUpdate(key);
         }
-        return ClientResults.toClient(accept(request));
+        return ClientResults.toAcceptResult(accept(request));
     }
 
     /** Why the input was stored as a failed refund, for example because it exceeds what is left; otherwise null. */
@@ -73,12 +73,5 @@ final class RequestHandler {
         } finally {
             inProgress.remove(request, answer);
         }
-    }
-
-    private static RefundRequest requirePresent(@Nullable RefundRequest request) {
-        if (request == null) {
-            throw RunFailures.rejection(RefusalCode.BODY_INVALID.word(), "input: " + RefundRequest.EXPECTED_INPUT);
-        }
-        return request;
     }
 }

@@ -18,18 +18,18 @@ final class RunFailures {
     private RunFailures() {}
 
     /**
-     * Fails a run that might not end with this refund's outcome. For example, a run with the id {@code my-refund} would never hear that its
-     * refund was approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
+     * Fails a run that has a timeout or the wrong id. For example, a run with the id {@code my-refund} would never hear that its refund was
+     * approved, because the dispatcher signals only {@code refund/shop/RMA-5}.
      */
-    static void requireRunOf(RefundKey key) {
-        requireUpdateOf(key);
+    static void requireValidStart(RefundKey key) {
+        requireValidUpdate(key);
         if (!Workflow.getInfo().getWorkflowId().equals(WorkflowIds.forRefund(key))) {
             throw wrongId(key);
         }
     }
 
-    /** Like {@link #requireRunOf}, but ignores the case of the id. {@link WorkflowIds#forRefund} says why. */
-    static void requireUpdateOf(RefundKey key) {
+    /** Like {@link #requireValidStart}, but ignores the case of the id. {@link WorkflowIds#forRefund} says why. */
+    static void requireValidUpdate(RefundKey key) {
         WorkflowInfo run = Workflow.getInfo();
         if (!run.getWorkflowId().equalsIgnoreCase(WorkflowIds.forRefund(key))) {
             throw wrongId(key);
@@ -66,7 +66,7 @@ final class RunFailures {
                         + " Check that, and repeat the request with the same key only if it is still owed.");
     }
 
-    static ApplicationFailure failure(String code, String message) {
+    private static ApplicationFailure failure(String code, String message) {
         ApplicationFailure failure = ApplicationFailure.newNonRetryableFailure(message, code);
         // In Temporal's UI, a stack trace would push the message off the screen.
         failure.setStackTrace(new StackTraceElement[0]);

@@ -1,4 +1,4 @@
-/** The deterministic Temporal workflows that process a refund and register a payment. */
+/** The Temporal workflow that processes a refund. Start reading at {@link dev.refundfence.workflow.RefundWorkflowImpl}. */
 @NullMarked
 package dev.refundfence.workflow;
 

@@ -27,8 +27,8 @@ import java.util.function.Supplier;
  */
 final class AcceptUpdates {
 
-    // How often an update is tried if it keeps hitting a closing run. Closing takes milliseconds, so more failures have
-    // another cause.
+    // How often an update is tried if it keeps hitting a closing run.
+    // Closing takes milliseconds, so more failures have another cause.
     private static final int MAX_UPDATE_TRIES = 8;
     private static final Duration RETRY_BASE_PAUSE = Duration.ofMillis(10);
     private static final Duration RECONNECT_PAUSE = Duration.ofMillis(100);
@@ -101,9 +101,8 @@ final class AcceptUpdates {
         return new NoAnswerException("no answer through Temporal: " + what, cause);
     }
 
-    // Whether the update failed because the run was closing. The server reports that in three ways: the run closed
-    // before the update began, or while it waited, or a signal arrived while the run was closing, so that its task
-    // failed.
+    // The server reports a closing run in three ways: the run closed before the update began, it closed while the
+    // update waited, or its last task failed because a signal arrived.
     private static boolean hitClosingRun(WorkflowException e) {
         boolean closedWhileWaiting = e.getCause() instanceof ApplicationFailure failure
                 && "AcceptedUpdateCompletedWorkflow".equals(failure.getType());

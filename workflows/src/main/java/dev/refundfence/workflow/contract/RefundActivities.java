@@ -77,19 +77,7 @@ public interface RefundActivities {
         CANCELLED,
         /** It cannot be decided now, for example in recovery mode or while another run has the claim. */
         TRY_LATER,
-        /** The provider may have paid the refund, or it has ended in another way. */
+        /** The provider may have paid the refund, or it has ended in another way, or the database does not have it. */
         TOO_LATE
-    }
-
-    /** The types of activity failures, which retry policies and operators see instead of class names. */
-    final class FailureTypes {
-
-        /** The database was unreachable or rolled the step back. A retry is safe. */
-        public static final String DATABASE = "DatabaseUnavailable";
-
-        /** The connection was lost during COMMIT. A retry with the same claim id or fence finds out whether it committed. */
-        public static final String COMMIT_UNKNOWN = "CommitUnknown";
-
-        private FailureTypes() {}
     }
 }

@@ -44,10 +44,6 @@ public record RefundRequest(
         @Nullable String signature,
         @Nullable String encryptedText) {
 
-    /** The fix for an input that is missing or has another shape. */
-    public static final String EXPECTED_INPUT =
-            "expected one JSON object with caller, operationKey, paymentId, amountMinor and currency";
-
     /** Creates an unsigned request with any of the optional fields. */
     public RefundRequest(
             String caller,

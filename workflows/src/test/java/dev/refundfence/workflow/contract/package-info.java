@@ -1,2 +1,2 @@
-/** What crosses Temporal: written and read back. */
+/** Tests of the requests and ids that callers use. */
 package dev.refundfence.workflow.contract;

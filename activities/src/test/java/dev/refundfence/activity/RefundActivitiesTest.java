@@ -1,0 +1,231 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.OperationKey;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.engine.LossyDataSource;
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.batch.Withdrawals;
+import dev.refundfence.engine.calls.ScriptedGateway;
+import dev.refundfence.engine.calls.Worker;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.dispatch.PermitBalances;
+import dev.refundfence.engine.dispatch.ProviderControls.ProviderControl.AuditInfo;
+import dev.refundfence.engine.fence.evidence.OutcomeColumns;
+import dev.refundfence.engine.types.OutcomeKind;
+import dev.refundfence.provider.ProviderGateway.ProviderResult;
+import dev.refundfence.provider.Reply;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.workflow.RefundDataConverter;
+import dev.refundfence.workflow.contract.RefundActivities;
+import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
+import dev.refundfence.workflow.contract.RefundRequest;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.failure.ActivityFailure;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.testing.TestActivityEnvironment;
+import io.temporal.testing.TestEnvironmentOptions;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The activities as Temporal's worker runs them, with a real database and a scripted provider. */
+@Tag("service")
+class RefundActivitiesTest {
+    private static final Permits PERMITS = new Permits(StoreFixture.LEDGER, 1);
+
+    @AutoClose
+    private final StoreFixture store = StoreFixture.shared();
+
+    @AutoClose
+    private final TestActivityEnvironment temporal =
+            TestActivityEnvironment.newInstance(TestEnvironmentOptions.newBuilder()
+                    .setWorkflowClientOptions(WorkflowClientOptions.newBuilder()
+                            .setDataConverter(RefundDataConverter.create())
+                            .build())
+                    .build());
+
+    private final LossyDataSource database = new LossyDataSource(store.pool);
+    private final ScriptedGateway provider = new ScriptedGateway();
+    private RefundActivities activities;
+
+    @BeforeEach
+    void registerActivities() {
+        var worker = new Worker(database.dataSource(), provider);
+        var transactions = new Transactions(database.dataSource());
+        var balances = new PermitBalances();
+        temporal.registerActivitiesImplementations(new RefundActivitiesImpl(
+                WorkflowRequestsTest.requests(transactions, true),
+                new Withdrawals(transactions),
+                worker.claims,
+                StoreFixture.admissions(transactions, balances),
+                balances,
+                worker.steps,
+                key -> "/desk/" + key));
+        activities = temporal.newActivityStub(RefundActivities.class);
+    }
+
+    @Test
+    void accepted_refund_has_a_desk_link() {
+        var accepted = (AcceptAnswer.Accepted)
+                activities.accept(RefundRequest.of("shop", "r-1", store.payment(), 1500, "EUR"));
+
+        ClaimAnswer claim = activities.claim(store.rows.key(accepted.refund().jobId()), UUID.randomUUID());
+
+        assertThat(claim.refund().amount()).isEqualTo(new Money(1500, "EUR"));
+        assertThat(claim.deskUrl()).isEqualTo("/desk/shop/r-1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "SUCCEEDED, COMPLETE, SUCCEEDED",
+        "PENDING, RESCHEDULE, READY",
+        "DECLINED, FAIL, FAILED",
+        "MISMATCH, MANUAL_REVIEW, MANUAL_REVIEW"
+    })
+    void only_the_verdicts_activity_writes(OutcomeKind response, Verdict verdict, RefundState state) {
+        Fence fence = store.held();
+        provider.answersNext(send -> new ProviderResult(
+                OutcomeColumns.toOutcome(response, "re_1", "words", null, false), new Reply("200", null, "{}")));
+        Map<Verdict, Function<Fence, WriteAnswer>> writes = new EnumMap<>(Map.of(
+                Verdict.COMPLETE, activities::complete,
+                Verdict.RESCHEDULE, activities::reschedule,
+                Verdict.FAIL, activities::fail,
+                Verdict.PAID_ANOTHER_WAY, activities::closeAsPaidAnotherWay,
+                Verdict.MANUAL_REVIEW, activities::manualReview));
+
+        assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(verdict);
+
+        Function<Fence, WriteAnswer> matching = writes.remove(verdict);
+        for (Function<Fence, WriteAnswer> other : writes.values()) {
+            assertThat(other.apply(fence)).isEqualTo(WriteAnswer.verdictChanged(verdict));
+        }
+        assertThat(stateOf(fence)).isEqualTo(RefundState.RUNNING);
+        assertThat(matching.apply(fence).result()).isEqualTo(WriteAnswer.Result.APPLIED);
+        assertThat(stateOf(fence)).isEqualTo(state);
+    }
+
+    @Test
+    void repeated_send_calls_the_provider_once() {
+        Fence fence = store.held();
+
+        assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.COMPLETE);
+        assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.COMPLETE);
+
+        assertThat(provider.requests()).hasSize(1);
+    }
+
+    @Test
+    void superseded_fence_does_nothing() {
+        Fence fence = store.held();
+        store.takenOver(fence);
+
+        assertThat(activities.send(fence, PERMITS).verdict()).isEqualTo(Verdict.SUPERSEDED);
+        assertThat(activities.reschedule(fence)).isEqualTo(WriteAnswer.SUPERSEDED);
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    @Test
+    void lost_response_is_reconciled() {
+        Fence send = store.held();
+        provider.losesNextReply();
+        assertThat(activities.send(send, PERMITS).verdict()).isEqualTo(Verdict.RESCHEDULE);
+        assertThat(activities.reschedule(send).refund().nextAction()).isEqualTo(NextAction.RECONCILE);
+        store.rows.isDue(send.jobId());
+
+        Fence lookup = store.claimed(send.jobId());
+
+        assertThat(activities.reconcile(lookup, PERMITS).verdict()).isEqualTo(Verdict.COMPLETE);
+        assertThat(activities.complete(lookup).refund().state()).isEqualTo(RefundState.SUCCEEDED);
+        assertThat(provider.movements(store.rows.job(send.jobId()).getProviderKey()))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void unused_claim_can_be_cancelled() {
+        Fence fence = store.held();
+
+        activities.reschedule(fence);
+
+        assertThat(activities.cancel(keyOf(fence))).isEqualTo(CancelResult.CANCELLED);
+        assertThat(activities.cancel(keyOf(fence))).isEqualTo(CancelResult.CANCELLED);
+        assertThat(stateOf(fence)).isEqualTo(RefundState.CANCELLED);
+        activities.send(fence, PERMITS);
+        assertThat(provider.requests()).isEmpty();
+    }
+
+    @Test
+    void cancel_is_too_late_once_the_send_has_begun() {
+        Fence begun = store.sending();
+        Fence paid = store.held();
+        activities.send(paid, PERMITS);
+        activities.complete(paid);
+
+        assertThat(activities.cancel(keyOf(begun))).isEqualTo(CancelResult.TOO_LATE);
+        assertThat(activities.cancel(keyOf(paid))).isEqualTo(CancelResult.TOO_LATE);
+    }
+
+    @Test
+    void lost_refund_is_not_reported_as_cancelled() {
+        assertThat(activities.cancel(new RefundKey(StoreFixture.SHOP, new OperationKey("lost"))))
+                .isEqualTo(CancelResult.TOO_LATE);
+    }
+
+    @Test
+    void cancel_waits_in_recovery_mode() {
+        RefundKey key = store.rows.key(store.accepted());
+        store.recovery().start(new AuditInfo("ann", "restored a backup"));
+
+        assertThat(activities.cancel(key)).isEqualTo(CancelResult.TRY_LATER);
+    }
+
+    @Test
+    void lost_commit_is_retryable() {
+        Fence fence = store.sending();
+        database.loseNextAnswerTo("commit");
+
+        assertRetryableFailure(() -> activities.reschedule(fence), "CommitUnknown");
+        assertThat(activities.reschedule(fence).result()).isEqualTo(WriteAnswer.Result.ALREADY_APPLIED);
+    }
+
+    @Test
+    void database_outage_is_retryable() {
+        Fence fence = store.sending();
+        database.refuseConnections(1);
+
+        assertRetryableFailure(() -> activities.reschedule(fence), "DatabaseUnavailable");
+    }
+
+    private static void assertRetryableFailure(Executable activity, String type) {
+        var failure = (ApplicationFailure)
+                assertThrows(ActivityFailure.class, activity).getCause();
+        assertThat(failure.getType()).isEqualTo(type);
+        assertThat(failure.isNonRetryable()).isFalse();
+    }
+
+    private RefundKey keyOf(Fence fence) {
+        return store.rows.key(fence.jobId());
+    }
+
+    private RefundState stateOf(Fence fence) {
+        return store.rows.job(fence.jobId()).getState();
+    }
+}

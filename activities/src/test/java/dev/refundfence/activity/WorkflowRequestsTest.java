@@ -1,0 +1,136 @@
+package dev.refundfence.activity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.engine.StoreFixture;
+import dev.refundfence.engine.books.Payments;
+import dev.refundfence.engine.calls.Providers;
+import dev.refundfence.engine.db.Transactions;
+import dev.refundfence.engine.intake.RefundRequests;
+import dev.refundfence.engine.intake.Registrations;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.RefusalCode;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RequestSigner;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Validation and authentication of the requests that come through Temporal, against a real database. */
+@Tag("service")
+class WorkflowRequestsTest {
+    private static final RequestSigner OLD_SECRET = new RequestSigner("o".repeat(32));
+    private static final RequestSigner NEW_SECRET = new RequestSigner("n".repeat(32));
+    private static final RequestSigner WRONG_SECRET = new RequestSigner("w".repeat(32));
+
+    @AutoClose
+    private static final StoreFixture STORE = StoreFixture.shared();
+
+    private final WorkflowRequests requiringSignatures = requests(STORE.transactions, false);
+    private final WorkflowRequests trustingNamespace = requests(STORE.transactions, true);
+    private final String key = UUID.randomUUID().toString();
+    private final String payment = STORE.payment();
+    private final RefundRequest request = RefundRequest.of("shop", key, payment, 1500, "EUR");
+
+    static WorkflowRequests requests(Transactions transactions, boolean trustsNamespace) {
+        return new WorkflowRequests(
+                new RequestVerifier(Map.of("shop", List.of(OLD_SECRET, NEW_SECRET)), trustsNamespace),
+                new RefundRequests(
+                        StoreFixture.intake(transactions, StoreFixture::contract),
+                        new Payments(transactions),
+                        new Registrations(transactions, new Providers(Map.of()))));
+    }
+
+    @Test
+    void unsigned_request_needs_a_trusted_namespace() {
+        assertRejected(requiringSignatures.accept(request), RefusalCode.SIGNATURE_MISSING, "signature");
+        assertThat(trustingNamespace.accept(request)).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void accepts_each_secret_of_the_caller() {
+        var second = new RefundRequest(
+                "shop", key + "-2", payment, 500L, "EUR", "broken", null, null, null, null, null, null);
+
+        assertThat(requiringSignatures.accept(OLD_SECRET.sign(request))).isInstanceOf(AcceptAnswer.Accepted.class);
+        AcceptAnswer accepted = requiringSignatures.accept(NEW_SECRET.sign(second));
+
+        assertThat(STORE.rows
+                        .job(((AcceptAnswer.Accepted) accepted).refund().jobId())
+                        .getReason())
+                .isEqualTo("broken");
+    }
+
+    @Test
+    void wrong_signature_is_always_rejected() {
+        for (RefundRequest forged :
+                List.of(WRONG_SECRET.sign(request), WRONG_SECRET.sign(withText("encrypted", null)))) {
+            assertRejected(requiringSignatures.accept(forged), RefusalCode.SIGNATURE_INVALID, "signature");
+            assertRejected(trustingNamespace.accept(forged), RefusalCode.SIGNATURE_INVALID, "signature");
+        }
+        assertThat(requiringSignatures.accept(NEW_SECRET.sign(request))).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    @Test
+    void unknown_caller_is_always_rejected() {
+        RefundRequest unknown = RefundRequest.of("other-shop", key, payment, 1500, "EUR");
+
+        assertRejected(trustingNamespace.accept(unknown), RefusalCode.BODY_INVALID, "caller");
+        assertRejected(
+                requiringSignatures.accept(NEW_SECRET.sign(unknown)), RefusalCode.SIGNATURE_INVALID, "signature");
+    }
+
+    @Test
+    void fields_are_validated_before_the_signature() {
+        RefundRequest invalid = RefundRequest.of("shop", key, payment, 1500, "eur");
+
+        assertRejected(requiringSignatures.accept(invalid), RefusalCode.BODY_INVALID, "currency");
+        assertRejected(requiringSignatures.accept(WRONG_SECRET.sign(invalid)), RefusalCode.BODY_INVALID, "currency");
+    }
+
+    @Test
+    void only_an_exact_repeat_needs_no_signature() {
+        requiringSignatures.accept(NEW_SECRET.sign(request));
+
+        assertThat(requiringSignatures.accept(request)).isInstanceOf(AcceptAnswer.AlreadyAccepted.class);
+        assertRejected(
+                requiringSignatures.accept(RefundRequest.of("shop", key, payment, 9, "EUR")),
+                RefusalCode.SIGNATURE_MISSING,
+                "signature");
+    }
+
+    // An exception in the next two tests would be retried forever, and the run would block its key.
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, -1, Long.MIN_VALUE, Long.MAX_VALUE})
+    void rejects_an_amount_out_of_range(long amount) {
+        RefundRequest invalid = RefundRequest.of("shop", key, payment, amount, "EUR");
+
+        assertRejected(trustingNamespace.accept(invalid), RefusalCode.AMOUNT_INVALID, "amount_minor");
+        assertRejected(requiringSignatures.accept(invalid), RefusalCode.SIGNATURE_MISSING, "signature");
+    }
+
+    @Test
+    void stores_unusual_text() {
+        String text = "\0 \ud800 \ud83d\ude00";
+        RefundRequest unusual = withText(text, Map.of(text, text, "long", "x".repeat(1_500_000)));
+
+        assertThat(requiringSignatures.accept(NEW_SECRET.sign(unusual))).isInstanceOf(AcceptAnswer.Accepted.class);
+    }
+
+    private RefundRequest withText(String reason, Map<String, String> metadata) {
+        return new RefundRequest("shop", key, payment, 1500L, "EUR", reason, metadata, null, null, null, null, null);
+    }
+
+    private static void assertRejected(AcceptAnswer result, RefusalCode code, String field) {
+        assertThat(result).isInstanceOfSatisfying(AcceptAnswer.Refused.class, rejected -> {
+            assertThat(rejected.code()).isEqualTo(code);
+            assertThat(rejected.message()).startsWith(field);
+        });
+    }
+}

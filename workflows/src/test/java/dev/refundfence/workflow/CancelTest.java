@@ -1,0 +1,174 @@
+package dev.refundfence.workflow;
+
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_TIMER_STARTED;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_EXECUTION_TERMINATED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.contract.RefundActivities.CancelResult;
+import dev.refundfence.workflow.contract.RefundView;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.worker.WorkerFactory;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Temporal's "Request Cancellation". A run ends as Canceled only if its refund is cancelled. */
+@OnBothServers
+class CancelTest {
+    private final FakeActivities activities = new FakeActivities();
+    private final TestServer server;
+    private final TestRefund refund;
+
+    CancelTest(TestServer server) {
+        this.server = server;
+        refund = new TestRefund(server, activities);
+    }
+
+    @Test
+    void cancels_before_a_worker_starts() {
+        refund.start(refund.options().setTaskQueue(refund.key), refund.request);
+        refund.cancel();
+
+        WorkerFactory worker = TestServer.startWorker(server.connection(), refund.key);
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+        worker.shutdownNow();
+
+        assertThat(activities.calls).containsExactly("accept", "cancel", "claim");
+    }
+
+    @Test
+    void cancels_a_queued_refund() throws IOException {
+        activities.store(Statuses.queued());
+        refund.start();
+        refund.awaitSleep();
+
+        refund.cancel();
+
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+        assertThat(activities.calls).containsExactly("accept", "claim", "cancel", "claim");
+        refund.recordHistory("cancel");
+    }
+
+    @Test
+    void cancel_during_the_claim_prevents_the_send() {
+        activities.during("claim", () -> {
+            refund.cancel();
+            throw FakeActivities.databaseOutage();
+        });
+        refund.start();
+
+        Waits.await().until(() -> activities.calls.contains("cancel"));
+        assertThat(activities.calls).doesNotContain("send").containsSequence("reschedule", "cancel");
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+    }
+
+    @Test
+    void cancels_if_the_send_did_not_reach_the_provider() {
+        activities.during("send", refund::cancel);
+        activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "not sent: connection refused"));
+        refund.start();
+
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+        assertThat(activities.calls).containsExactly("accept", "claim", "send", "reschedule", "cancel", "claim");
+    }
+
+    @Test
+    void cancel_does_not_interrupt_a_send() {
+        activities.during("send", refund::cancel);
+        refund.start();
+
+        assertRunWasReplaced();
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(activities.calls)
+                .containsExactly("accept", "claim", "send", "complete", "cancel", "replaceRun", "claim");
+    }
+
+    @Test
+    void cancel_during_the_last_write_is_too_late() {
+        activities.during("complete", refund::cancel);
+        refund.start();
+
+        assertRunWasReplaced();
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(activities.calls).containsOnlyOnce("send");
+    }
+
+    @Test
+    void cancel_after_the_send_is_too_late() throws IOException {
+        RefundStatus pending = Statuses.ready(NextAction.RECONCILE, Duration.ofHours(1));
+        activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "pending as re_1"));
+        activities.returnOnce("reschedule", new WriteAnswer(WriteAnswer.Result.APPLIED, pending, "reconcile", null));
+        activities.returnOnce("cancel", CancelResult.TOO_LATE);
+        refund.start();
+        refund.awaitSleep();
+
+        activities.store(Statuses.due(NextAction.RECONCILE));
+        refund.cancel();
+
+        assertRunWasReplaced();
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(activities.calls).endsWith("cancel", "replaceRun", "claim", "reconcile", "complete");
+        refund.recordHistory("too-late-cancel");
+    }
+
+    @Test
+    void undecided_cancel_prevents_the_send() {
+        cancelInRecoveryMode();
+        // Recovery ends between the next cancel and the claim after it.
+        activities.during("claim", () -> {
+            activities.recoveryMode = false;
+            activities.store(Statuses.due(NextAction.SEND));
+        });
+        refund.wake();
+
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+        assertThat(activities.calls).endsWith("cancel", "claim", "reschedule", "cancel", "claim");
+    }
+
+    @Test
+    void undecided_cancel_of_a_paid_refund_is_too_late() {
+        cancelInRecoveryMode();
+
+        activities.store(Statuses.succeeded(Statuses.AMOUNT));
+        refund.wake();
+
+        assertRunWasReplaced();
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void undecided_cancel_prevents_continue_as_new() {
+        cancelInRecoveryMode();
+        refund.makeHistoryLong();
+        // A query returns once the run has handled the signals before it.
+        refund.newestRun().query("status", RefundView.class);
+
+        activities.recoveryMode = false;
+        refund.wake();
+
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+    }
+
+    private void cancelInRecoveryMode() {
+        activities.store(Statuses.queued());
+        activities.recoveryMode = true;
+        refund.start();
+        refund.awaitSleep();
+        refund.cancel();
+        Waits.await().until(() -> refund.events(EVENT_TYPE_TIMER_STARTED).size() == 2);
+    }
+
+    private void assertRunWasReplaced() {
+        HistoryEvent end = refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_TERMINATED);
+        assertThat(end.getWorkflowExecutionTerminatedEventAttributes().getReason())
+                .startsWith("Too late to cancel");
+        refund.awaitNextRun();
+    }
+}

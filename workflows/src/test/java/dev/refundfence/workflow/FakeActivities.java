@@ -1,0 +1,207 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.AcceptAnswer;
+import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.refund.Fence;
+import dev.refundfence.refund.Permits;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefundStatus;
+import dev.refundfence.refund.WriteAnswer;
+import dev.refundfence.workflow.contract.RefundActivities;
+import dev.refundfence.workflow.contract.RefundRequest;
+import dev.refundfence.workflow.contract.RefundRequestValidator;
+import dev.refundfence.workflow.contract.RefundStarts;
+import io.temporal.activity.Activity;
+import io.temporal.activity.ActivityExecutionContext;
+import io.temporal.failure.ApplicationFailure;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The activities of one test's refund, over a row in memory. By default the refund is due, and its send succeeds. A test changes that with
+ * {@link #store}, {@link #returnOnce} and {@link #during}.
+ */
+final class FakeActivities implements RefundActivities {
+    static final String DESK_URL = "https://desk.example/refund";
+
+    private static final Map<String, FakeActivities> BY_OPERATION_KEY = new ConcurrentHashMap<>();
+
+    /** The names of the activities that have started, in order. */
+    final List<String> calls = new CopyOnWriteArrayList<>();
+    /** The fences that those activities were given. */
+    final List<Fence> fences = new CopyOnWriteArrayList<>();
+    /** The requests that {@code accept} has stored. */
+    final List<RefundRequest> requests = new CopyOnWriteArrayList<>();
+
+    volatile Duration lease = Duration.ofMinutes(1);
+    volatile boolean recoveryMode;
+
+    private final Map<String, Object> results = new ConcurrentHashMap<>();
+    private final Map<String, Runnable> actions = new ConcurrentHashMap<>();
+    private final AtomicInteger endedClaims = new AtomicInteger();
+    private volatile RefundStatus row = Statuses.due(NextAction.SEND);
+    private volatile boolean sent;
+
+    /** The activities to register with a worker. They pass each call to the fake of the workflow's operation key. */
+    static RefundActivities router() {
+        InvocationHandler route = (proxy, method, arguments) -> {
+            String workflowId = Activity.getExecutionContext().getInfo().getWorkflowId();
+            return BY_OPERATION_KEY
+                    .get(workflowId.substring(workflowId.lastIndexOf('/') + 1))
+                    .call(method, arguments);
+        };
+        return (RefundActivities) Proxy.newProxyInstance(
+                RefundActivities.class.getClassLoader(), new Class<?>[] {RefundActivities.class}, route);
+    }
+
+    void serve(String operationKey) {
+        BY_OPERATION_KEY.put(operationKey, this);
+    }
+
+    /** Changes the refund without telling the workflow. */
+    void store(RefundStatus status) {
+        row = status;
+    }
+
+    /** The next call of {@code activity} returns {@code result}, and changes nothing. */
+    void returnOnce(String activity, Object result) {
+        results.put(activity, result);
+    }
+
+    /** The next call of {@code activity} first runs {@code action}, which may block or throw. */
+    void during(String activity, Runnable action) {
+        actions.put(activity, action);
+    }
+
+    /** A failure whose retry waits on a durable timer, so that the run sees what has arrived meanwhile. */
+    static ApplicationFailure databaseOutage() {
+        return ApplicationFailure.newFailureWithCauseAndDelay(
+                "no connection", "DatabaseUnavailable", null, Duration.ofMillis(600));
+    }
+
+    static ClaimAnswer notClaimed(RefundStatus status) {
+        return new ClaimAnswer(
+                status.state().isClosed() ? ClaimAnswer.Result.CLOSED : ClaimAnswer.Result.NOT_DUE,
+                status,
+                null,
+                null,
+                DESK_URL);
+    }
+
+    private Object call(Method activity, Object[] arguments) throws ReflectiveOperationException {
+        String name = activity.getName();
+        calls.add(name);
+        if (arguments[0] instanceof Fence fence) {
+            fences.add(fence);
+        }
+        Runnable action = actions.remove(name);
+        if (action != null) {
+            action.run();
+        }
+        Object result = results.remove(name);
+        return result != null ? result : activity.invoke(this, arguments);
+    }
+
+    @Override
+    public AcceptAnswer accept(RefundRequest request) {
+        if (RefundRequestValidator.parse(request) instanceof RefundRequestValidator.Refused invalid) {
+            return new AcceptAnswer.Refused(invalid.code(), invalid.message());
+        }
+        requests.add(request);
+        return requests.size() == 1
+                ? new AcceptAnswer.Accepted(row, "key-1", Instant.EPOCH)
+                : new AcceptAnswer.AlreadyAccepted(row);
+    }
+
+    @Override
+    public CancelResult cancel(RefundKey key) {
+        if (recoveryMode) {
+            return CancelResult.TRY_LATER;
+        }
+        if (sent) {
+            return CancelResult.TOO_LATE;
+        }
+        row = Statuses.closed(RefundState.CANCELLED);
+        return CancelResult.CANCELLED;
+    }
+
+    @Override
+    public void replaceRun(RefundKey key) {
+        ActivityExecutionContext context = Activity.getExecutionContext();
+        RefundStarts.replaceCancelledRun(
+                context.getWorkflowClient(), key, context.getInfo().getWorkflowRunId());
+    }
+
+    @Override
+    public ClaimAnswer claim(RefundKey key, UUID claimId) {
+        if (!Duration.ZERO.equals(row.dueIn())) {
+            return notClaimed(row);
+        }
+        RefundStatus claimed = Statuses.running(row.nextAction(), endedClaims.get() + 1, lease);
+        return new ClaimAnswer(
+                ClaimAnswer.Result.CLAIMED,
+                claimed,
+                new Fence(claimed.jobId(), claimed.attempt(), claimId),
+                new Permits("ledger", 1),
+                DESK_URL);
+    }
+
+    @Override
+    public CallReport send(Fence fence, Permits permits) {
+        sent = true;
+        return new CallReport(Verdict.COMPLETE, "succeeded as re_1");
+    }
+
+    @Override
+    public CallReport reconcile(Fence fence, Permits permits) {
+        return new CallReport(Verdict.COMPLETE, "succeeded as re_1");
+    }
+
+    @Override
+    public WriteAnswer complete(Fence fence) {
+        return write(Statuses.succeeded(Statuses.AMOUNT));
+    }
+
+    /** Schedules a lookup in 100 ms. The next claim finds it due. */
+    @Override
+    public WriteAnswer reschedule(Fence fence) {
+        WriteAnswer written = write(Statuses.ready(NextAction.RECONCILE, Duration.ofMillis(100)));
+        row = Statuses.due(NextAction.RECONCILE);
+        return written;
+    }
+
+    @Override
+    public WriteAnswer fail(Fence fence) {
+        return write(Statuses.closed(RefundState.FAILED, "card_closed"));
+    }
+
+    @Override
+    public WriteAnswer closeAsPaidAnotherWay(Fence fence) {
+        return write(Statuses.closed(RefundState.PAID_ANOTHER_WAY, "dispute_lost"));
+    }
+
+    @Override
+    public WriteAnswer manualReview(Fence fence) {
+        return write(Statuses.inReview());
+    }
+
+    private WriteAnswer write(RefundStatus status) {
+        row = status;
+        endedClaims.incrementAndGet();
+        return new WriteAnswer(
+                WriteAnswer.Result.APPLIED, status, status.state().word(), null);
+    }
+}

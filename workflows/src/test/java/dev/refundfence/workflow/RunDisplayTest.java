@@ -1,0 +1,60 @@
+package dev.refundfence.workflow;
+
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_ACTIVITY_TASK_SCHEDULED;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_TIMER_STARTED;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import io.temporal.api.history.v1.HistoryEvent;
+import io.temporal.common.SearchAttributes;
+import io.temporal.common.converter.DefaultDataConverter;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What Temporal's UI shows of a run. Only a real server keeps summaries. */
+@Tag("service")
+@Timeout(90)
+class RunDisplayTest {
+    private final FakeActivities activities = new FakeActivities();
+    private final TestRefund refund = new TestRefund(TestServer.REAL, activities);
+
+    @BeforeAll
+    static void requireRealServer() {
+        assumeFalse(TemporalServer.shared().isEmbedded(), "needs a real Temporal server");
+    }
+
+    @Test
+    void summaries_say_what_was_sent_and_what_is_next() {
+        activities.returnOnce("send", new CallReport(Verdict.RESCHEDULE, "unknown: the connection was cut"));
+        refund.start();
+        refund.awaitResult();
+
+        assertThat(refund.events(EVENT_TYPE_ACTIVITY_TASK_SCHEDULED))
+                .map(RunDisplayTest::summary)
+                .satisfiesExactly(send -> assertThat(send).contains("12.50 EUR of pay-1 at ledger, attempt 1"), lookup -> assertThat(lookup).contains("attempt 2"));
+        assertThat(summary(refund.awaitEvent(EVENT_TYPE_TIMER_STARTED))).startsWith("Next: reconcile at 20");
+    }
+
+    @Test
+    void review_is_searchable_and_links_to_the_desk() {
+        activities.store(Statuses.inReview());
+        refund.start();
+
+        assertThat(summary(refund.awaitEvent(EVENT_TYPE_TIMER_STARTED)))
+                .contains("Needs review", FakeActivities.DESK_URL);
+        SearchAttributes attributes = refund.newestRun().describe().getTypedSearchAttributes();
+        assertThat(attributes.get(RefundSearchAttributes.STATE)).isEqualTo("manual_review");
+        assertThat(attributes.get(RefundSearchAttributes.PAYMENT_ID)).isEqualTo("pay-1");
+    }
+
+    private static String summary(HistoryEvent event) {
+        return DefaultDataConverter.STANDARD_INSTANCE.fromPayload(
+                event.getUserMetadata().getSummary(), String.class, String.class);
+    }
+}

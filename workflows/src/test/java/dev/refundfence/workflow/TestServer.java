@@ -1,0 +1,56 @@
+package dev.refundfence.workflow;
+
+import dev.refundfence.services.TemporalServer;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowClientOptions;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
+import io.temporal.testing.TestEnvironmentOptions;
+import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.Worker;
+import io.temporal.worker.WorkerFactory;
+
+/** A Temporal server with a refund worker. Each starts when it is first used, and is shared by all tests. */
+enum TestServer {
+    /** temporal-testing's server. Its time does not skip here, because a timer that fires early would hide a lost signal. */
+    IN_MEMORY,
+    REAL;
+
+    static final WorkflowClientOptions WORKER_OPTIONS = WorkflowClientOptions.newBuilder()
+            // The default identity contains the host name, which must not get into the recorded histories.
+            .setIdentity("test")
+            .setDataConverter(RefundDataConverter.create())
+            .build();
+
+    private WorkflowServiceStubs connection;
+
+    synchronized WorkflowServiceStubs connection() {
+        if (connection == null) {
+            connection = this == REAL
+                    ? WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                            .setTarget(TemporalServer.shared().address())
+                            .build())
+                    : newEnvironment().getWorkflowServiceStubs();
+            startWorker(connection, TaskQueues.REFUNDS);
+        }
+        return connection;
+    }
+
+    /** An in-memory server with the refund's search attributes, and without a worker. */
+    static TestWorkflowEnvironment newEnvironment() {
+        var options = TestEnvironmentOptions.newBuilder().setWorkflowClientOptions(WORKER_OPTIONS);
+        RefundSearchAttributes.ALL.forEach(key -> options.registerSearchAttribute(key.getName(), key.getValueType()));
+        return TestWorkflowEnvironment.newInstance(options.build());
+    }
+
+    static WorkerFactory startWorker(WorkflowServiceStubs connection, String taskQueue) {
+        WorkerFactory factory = WorkerFactory.newInstance(WorkflowClient.newInstance(connection, WORKER_OPTIONS));
+        Worker worker = factory.newWorker(taskQueue);
+        worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
+        worker.registerActivitiesImplementations(FakeActivities.router());
+        factory.start();
+        return factory;
+    }
+}

@@ -1,0 +1,60 @@
+package dev.refundfence.workflow;
+
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_TIMER_STARTED;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.refund.ClaimAnswer;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.failure.ApplicationFailure;
+import io.temporal.testing.TestWorkflowEnvironment;
+import io.temporal.worker.WorkerFactory;
+import java.time.Duration;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Long waits, on a server of temporal-testing whose clock the test moves. */
+@Timeout(90)
+class TimeSkippingTest {
+    @AutoClose
+    private final TestWorkflowEnvironment temporal = TestServer.newEnvironment();
+
+    @AutoClose("shutdownNow")
+    private final WorkerFactory worker = TestServer.startWorker(temporal.getWorkflowServiceStubs(), TaskQueues.REFUNDS);
+
+    private final FakeActivities activities = new FakeActivities();
+    private final TestRefund refund = new TestRefund(temporal.getWorkflowServiceStubs(), false, activities);
+
+    @Test
+    void lost_refund_fails_its_run_after_a_day() {
+        activities.store(Statuses.inReview());
+        refund.start();
+        refund.awaitSleep();
+        activities.returnOnce("claim", new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null));
+
+        temporal.sleep(Duration.ofHours(23));
+        assertThat(activities.calls).containsExactly("accept", "claim");
+        temporal.sleep(Duration.ofHours(2));
+
+        ApplicationFailure failure = refund.awaitFailure();
+        assertThat(failure.getType()).isEqualTo("not_found");
+        assertThat(failure.getOriginalMessage()).contains("it may have been paid");
+    }
+
+    @Test
+    void undecided_cancel_is_tried_again_without_a_signal() {
+        activities.store(Statuses.inReview());
+        activities.recoveryMode = true;
+        refund.start();
+        refund.awaitSleep();
+        refund.cancel();
+        Waits.await().until(() -> refund.events(EVENT_TYPE_TIMER_STARTED).size() == 2);
+
+        activities.recoveryMode = false;
+        temporal.sleep(Duration.ofMinutes(5));
+
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CANCELED);
+    }
+}

@@ -1,0 +1,101 @@
+package dev.refundfence.workflow;
+
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_TIMER_STARTED;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_EXECUTION_CONTINUED_AS_NEW;
+import static io.temporal.api.enums.v1.EventType.EVENT_TYPE_WORKFLOW_TASK_FAILED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.core.NextAction;
+import dev.refundfence.refund.CallReport;
+import dev.refundfence.refund.CallReport.Verdict;
+import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.WriteAnswer;
+import io.temporal.api.history.v1.HistoryEvent;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Timers, the signal {@code wake} and continue-as-new. A lost signal would leave these runs asleep for a day. */
+@OnBothServers
+class WaitTest {
+    private final FakeActivities activities = new FakeActivities();
+    private final TestRefund refund;
+
+    WaitTest(TestServer server) {
+        refund = new TestRefund(server, activities);
+    }
+
+    @Test
+    void signal_ends_a_wait_early() {
+        activities.store(Statuses.ready(NextAction.RECONCILE, Duration.ofHours(6)));
+        refund.start();
+        HistoryEvent timer = refund.awaitEvent(EVENT_TYPE_TIMER_STARTED);
+        assertThat(timer.getTimerStartedEventAttributes()
+                        .getStartToFireTimeout()
+                        .getSeconds())
+                .isEqualTo(6 * 3600);
+
+        activities.store(Statuses.due(NextAction.RECONCILE));
+        refund.wake();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(activities.calls).containsExactly("accept", "claim", "claim", "reconcile", "complete");
+    }
+
+    @Test
+    void wait_can_be_shorter_than_a_millisecond() {
+        activities.returnOnce(
+                "claim", FakeActivities.notClaimed(Statuses.ready(NextAction.SEND, Duration.ofNanos(400_000))));
+        refund.start();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(refund.events(EVENT_TYPE_WORKFLOW_TASK_FAILED)).isEmpty();
+    }
+
+    @Test
+    void signal_during_a_claim_is_not_lost() {
+        activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
+        activities.during("claim", refund::wake);
+        refund.start();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void signal_during_a_retried_claim_is_not_lost() {
+        activities.returnOnce("claim", FakeActivities.notClaimed(Statuses.queued()));
+        activities.during("claim", () -> {
+            refund.wake();
+            throw FakeActivities.databaseOutage();
+        });
+        refund.start();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void signal_before_the_end_is_not_lost() {
+        // The write reports a failure, but operators have reopened the refund by the time the run sees that.
+        activities.returnOnce("send", new CallReport(Verdict.FAIL, "declined"));
+        activities.returnOnce(
+                "fail", new WriteAnswer(WriteAnswer.Result.APPLIED, Statuses.closed(RefundState.FAILED), "fail", null));
+        activities.during("send", refund::wake);
+        refund.start();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+    }
+
+    @Test
+    void long_history_continues_as_new() {
+        activities.store(Statuses.queued());
+        refund.start();
+        refund.awaitSleep();
+
+        refund.makeHistoryLong();
+        refund.awaitEvent(EVENT_TYPE_WORKFLOW_EXECUTION_CONTINUED_AS_NEW);
+        activities.store(Statuses.due(NextAction.SEND));
+        refund.wake();
+
+        assertThat(refund.awaitResult().state()).isEqualTo("succeeded");
+        assertThat(activities.calls).containsOnlyOnce("accept", "send");
+    }
+}
