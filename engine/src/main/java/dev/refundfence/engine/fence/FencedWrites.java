@@ -84,17 +84,6 @@ public final class FencedWrites {
         return write(fence, expected, FencedWrites::decide);
     }
 
-    // TEMPORARY-117: only so that the tests compile until they use the method above.
-    public WriteAnswer write(Fence fence) {
-        return write(fence, FencedWrites::decide);
-    }
-
-    // TEMPORARY-117
-    WriteAnswer write(Fence fence, Policy policy) {
-        WriteAnswer answer = write(fence, preview(fence), policy);
-        return answer.newVerdict() == null ? answer : write(fence, answer.newVerdict(), policy);
-    }
-
     /** Lets tests force a decision. */
     WriteAnswer write(Fence fence, Verdict expected, Policy policy) {
         WriteAnswer answer;
@@ -132,7 +121,10 @@ public final class FencedWrites {
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
         }
-        // Compared only now, because applying a decision can still turn it into a review: see the caller.
+        // Compare last, because only the write finds out that the provider's refund id belongs to another refund, which
+        // changes the verdict to a review. If we compared first, "complete" would then answer "manualReview", which
+        // would answer
+        // "complete", forever.
         if (decision.verdict() != expected) {
             return TransactionResult.rollBack(WriteAnswer.verdictChanged(decision.verdict()));
         }
