@@ -81,14 +81,17 @@ class ReplayTest {
     }
 
     private void replay(Path file, Class<?> implementation) throws Exception {
-        List<HistoryEvent> events = WorkflowExecutionHistory.fromJson(Files.readString(HISTORIES.resolve(file))).getEvents().stream()
-                // The SDK cannot replay this event. The steps before it are still checked.
-                .filter(event -> !event.hasWorkflowExecutionTerminatedEventAttributes())
-                .toList();
-        String workflowId = events.getFirst().getWorkflowExecutionStartedEventAttributes().getWorkflowId();
+        List<HistoryEvent> events =
+                WorkflowExecutionHistory.fromJson(Files.readString(HISTORIES.resolve(file))).getEvents().stream()
+                        // The SDK cannot replay this event. The steps before it are still checked.
+                        .filter(event -> !event.hasWorkflowExecutionTerminatedEventAttributes())
+                        .toList();
+        String workflowId =
+                events.getFirst().getWorkflowExecutionStartedEventAttributes().getWorkflowId();
         Worker worker = temporal.newWorker(TaskQueues.REFUNDS);
         worker.registerWorkflowImplementationTypes(implementation);
-        worker.replayWorkflowExecution(new WorkflowExecutionHistory(History.newBuilder().addAllEvents(events).build(), workflowId));
+        worker.replayWorkflowExecution(new WorkflowExecutionHistory(
+                History.newBuilder().addAllEvents(events).build(), workflowId));
     }
 
     public static final class SleepsFirst implements DynamicWorkflow {

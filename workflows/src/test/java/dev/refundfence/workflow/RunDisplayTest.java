@@ -37,7 +37,9 @@ class RunDisplayTest {
 
         assertThat(refund.events(EVENT_TYPE_ACTIVITY_TASK_SCHEDULED))
                 .map(RunDisplayTest::summary)
-                .satisfiesExactly(send -> assertThat(send).contains("12.50 EUR of pay-1 at ledger, attempt 1"), lookup -> assertThat(lookup).contains("attempt 2"));
+                .satisfiesExactly(
+                        send -> assertThat(send).contains("12.50 EUR of pay-1 at ledger, attempt 1"),
+                        lookup -> assertThat(lookup).contains("attempt 2"));
         assertThat(summary(refund.awaitEvent(EVENT_TYPE_TIMER_STARTED))).startsWith("Next: reconcile at 20");
     }
 
