@@ -121,10 +121,9 @@ public final class FencedWrites {
         if (!apply(claimed, decision, contract)) {
             return TransactionResult.rollBack(answerForEndedClaim(sql, fence, expected));
         }
-        // Compare last, because only the write finds out that the provider's refund id belongs to another refund, which
-        // changes the verdict to a review. If we compared first, "complete" would then answer "manualReview", which
-        // would answer
-        // "complete", forever.
+        // Compare last, because only the write finds out that the provider's refund id belongs to another refund.
+        // That changes the verdict to a review. If we compared first, the step "manualReview" would not find out, and
+        // would send the workflow back to "complete" forever.
         if (decision.verdict() != expected) {
             return TransactionResult.rollBack(WriteAnswer.verdictChanged(decision.verdict()));
         }
