@@ -123,6 +123,9 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAPackage(BASE + ".workflow")
+                // It parses bytes in memory, for which Jackson declares IOException.
+                .and()
+                .doNotHaveSimpleName("RequestDecoder")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(
