@@ -70,7 +70,6 @@ final class ActivityStubs {
                 RefundActivities.class,
                 ActivityOptions.newBuilder()
                         .setStartToCloseTimeout(DATABASE_TIMEOUT)
-                        .setRetryOptions(RETRY_FOREVER)
                         .setSummary("Too late to cancel")
                         .build());
     }

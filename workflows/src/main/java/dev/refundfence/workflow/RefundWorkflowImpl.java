@@ -82,6 +82,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         RefundActivities provider = ActivityStubs.providerCall(display.showCall(refund), restOfLease);
         try {
             CallReport report = isSend ? provider.send(fence, permits) : provider.reconcile(fence, permits);
+            display.noteOutcome(report);
             return report.verdict();
         } catch (ActivityFailure outcomeUnknown) {
             // Unknown is not failed. The database knows whether the call began, and schedules a lookup if it did.

@@ -2,6 +2,7 @@ package dev.refundfence.workflow;
 
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
+import dev.refundfence.refund.CallReport;
 import dev.refundfence.refund.OperatorText;
 import dev.refundfence.refund.RefundState;
 import dev.refundfence.refund.RefundStatus;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class RunDisplay {
     private RefundView status = RefundView.NOT_READ_YET;
     private @Nullable RefundView statusInSearchAttributes;
+    private @Nullable String lastCallOutcome;
 
     RefundView status() {
         return status;
@@ -30,11 +32,18 @@ final class RunDisplay {
 
     /** Returns the summary of the provider call, such as {@code 12.50 EUR of order-1001 at stripe, attempt 1}. */
     String showCall(RefundStatus claimed) {
+        boolean isSend = claimed.nextAction() == NextAction.SEND;
         String summary = "%s of %s at %s, attempt %s"
                 .formatted(claimed.amount(), claimed.paymentId(), claimed.provider(), claimed.attempt());
         status = ClientResults.toView(claimed);
-        Workflow.setCurrentDetails((claimed.nextAction() == NextAction.SEND ? "Sending " : "Looking up ") + summary);
-        return summary;
+        lastCallOutcome = null;
+        Workflow.setCurrentDetails((isSend ? "Sending " : "Looking up ") + summary);
+        return isSend ? summary + " (reconciled if there is no response)" : summary;
+    }
+
+    /** Keeps the call's outcome for a review, whose reason does not include what the provider said. */
+    void noteOutcome(CallReport report) {
+        lastCallOutcome = report.outcome();
     }
 
     /** Returns the summary of the timer, which says what happens next. */
@@ -53,17 +62,18 @@ final class RunDisplay {
         upsertSearchAttributes(key, refund);
     }
 
-    private static String describeWait(RefundStatus refund, @Nullable String deskUrl) {
+    private String describeWait(RefundStatus refund, @Nullable String deskUrl) {
         Duration dueIn = refund.dueIn();
         String action = refund.nextAction().word();
         if (refund.state() == RefundState.MANUAL_REVIEW) {
-            return "Needs review (" + refund.reason() + "). Decide at " + deskUrl;
+            String lastCall = lastCallOutcome == null ? "" : "Last call: " + lastCallOutcome + ". ";
+            return "Needs review (" + refund.reason() + "). " + lastCall + "Decide at " + deskUrl;
         }
         if (RefundStatus.QUEUE.equals(refund.waitsFor())) {
             return "Queued: " + action + " when the rate limit for " + refund.provider() + " has room";
         }
         if (dueIn == null) {
-            return "Waiting (" + refund.waitsFor() + "): " + Objects.toString(refund.reason(), "see " + deskUrl);
+            return "Waiting to " + action + " (" + Objects.toString(refund.reason(), refund.waitsFor()) + ")";
         }
         Instant due =
                 Instant.ofEpochMilli(Workflow.currentTimeMillis()).plus(dueIn).truncatedTo(ChronoUnit.SECONDS);

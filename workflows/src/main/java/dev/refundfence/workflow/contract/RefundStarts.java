@@ -16,7 +16,7 @@ public final class RefundStarts {
 
     /** What Temporal's UI shows after a cancellation that could not stop the refund. */
     public static final String TOO_LATE_TO_CANCEL =
-            "Too late to cancel: the provider may have paid this refund. A new run has its outcome.";
+            "Too late to cancel: this refund has ended or may have been paid. A new run has its outcome.";
 
     // Temporal's lowest priority. Runs without one have 3, so single refunds overtake a backlog of bulk refunds' tasks.
     private static final Priority BULK_PRIORITY =
@@ -97,7 +97,7 @@ public final class RefundStarts {
                 .start(
                         StoredRefundInput.withNote(
                                 key,
-                                "Too late to cancel: the provider may have paid this refund. This run replaces the cancelled one."));
+                                "Too late to cancel: this refund has ended or may have been paid. Earlier runs show what was sent."));
     }
 
     // Untyped, because its input is a StoredRefundInput.
