@@ -109,25 +109,15 @@ class RealCasesIT {
     }
 
     @Test
-    void review_keeps_a_run_when_it_is_terminated_or_cancelled_and_no_run_ends_as_cancelled() throws Exception {
+    void cancelled_run_never_reports_a_paid_refund_as_cancelled() throws Exception {
         assumeFalse(STACK.temporal().isEmbedded(), "needs a real Temporal server");
-        STRIPE.refuseNext("pi_button", "\"code\":\"account_restricted\"");
-        refund("button", "manual_review");
-        run("button").terminate("a mistake");
-        SHOP.await("a new run", "button", () -> run("button").describe().getCloseTime() == null);
+        STRIPE.setInitialStatus("pi_button", "pending");
+        refund("button", "ready");
+        SHOP.awaitAttempt("button", "send pending");
         WorkflowExecution cancelled = run("button").describe().getExecution();
 
         run("button").cancel();
 
-        SHOP.await(
-                "the refusal",
-                "button",
-                () -> ("" + run("button").describe().getMemo("now", String.class)).startsWith("Cancel refused"));
-        assertThat(SHOP.state("button")).isEqualTo("manual_review");
-        assertThat(run("button").describe().getExecution()).isEqualTo(cancelled);
-        resolve("button", "confirm_nothing_moved", "", "release 15.00 EUR");
-        assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())
-                .isEqualTo(State.FAILED);
         SHOP.await(
                 "the next run",
                 "button",
@@ -138,6 +128,10 @@ class RealCasesIT {
                         .getWorkflowExecutionTerminatedEventAttributes()
                         .getReason())
                 .isEqualTo(RefundStarts.TOO_LATE_TO_CANCEL);
+        STRIPE.setStatusOfAllRefunds("pi_button", "succeeded");
+        assertThat(SHOP.refunds().await("button", Duration.ofMinutes(1)).state())
+                .isEqualTo(State.SUCCEEDED);
+        assertThat(STRIPE.paidOrPendingAmounts("pi_button")).containsExactly(1500L);
     }
 
     @Test

@@ -113,7 +113,6 @@ public final class SharedStack {
                                         "past",
                                         "retention",
                                         "mover",
-                                        "tickets",
                                         "thief"))
                         .with(account(2, VIEWER, "viewer"))
                         .with(account(3, REVIEWER, "reviewer"))

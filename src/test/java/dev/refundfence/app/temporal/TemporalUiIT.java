@@ -1,176 +1,314 @@
 package dev.refundfence.app.temporal;
 
+import static dev.refundfence.app.support.DeskScene.atStripe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.refundfence.app.intake.IntakeClient;
+import dev.refundfence.app.startup.DatabaseStartup;
 import dev.refundfence.app.stripe.StripeAccount;
 import dev.refundfence.app.support.DeskBrowser;
-import dev.refundfence.app.support.DeskScene;
-import dev.refundfence.app.support.EndToEndTest;
-import dev.refundfence.app.support.OperatorProbe;
-import dev.refundfence.app.support.Purchase;
-import dev.refundfence.app.support.SharedStack;
-import dev.refundfence.client.Cancellation;
+import dev.refundfence.app.support.Guide;
+import dev.refundfence.app.support.InJvmApplication;
+import dev.refundfence.app.support.Shop;
 import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.fake.FakeProvider;
+import dev.refundfence.fake.FakeStripe;
+import dev.refundfence.services.Progress;
+import dev.refundfence.services.Stack;
+import dev.refundfence.services.StackPlan;
+import dev.refundfence.services.Waits;
+import dev.refundfence.workflow.contract.RefundRequest;
 import dev.refundfence.workflow.contract.RefundResult;
+import dev.refundfence.workflow.contract.RefundSearchAttributes;
+import dev.refundfence.workflow.contract.RefundStarts;
+import dev.refundfence.workflow.contract.TaskQueues;
+import io.temporal.api.common.v1.WorkflowExecution;
+import io.temporal.api.enums.v1.WorkflowExecutionStatus;
+import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
-import java.util.Locale;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ConfigurableApplicationContext;
 
-/** What an operator finds in Temporal's UI, in a real browser, on the screen that a workflow opens with. */
-@EndToEndTest
+/**
+ * What a run's first screen in Temporal's UI shows, and what its buttons do (docs/how-to/temporal-ui.md). The class has its own stack,
+ * because the shared one ends a hanging send and the wait after a lost response before a browser could show them.
+ */
+@Tag("service")
 @Tag("slow")
+@Timeout(120)
 class TemporalUiIT {
 
-    private static final String CALLER = "tickets";
-    private static final Money THIRTY = new Money(3_000, "EUR");
+    private static final String PAUSED = "Waiting to send (paused";
 
-    @AutoClose
-    private final DeskScene scene = new DeskScene(CALLER);
+    @TempDir
+    private static Path folder;
 
-    private final IntakeClient http =
-            new IntakeClient(scene.stack.applicationUrl(), CALLER, SharedStack.SECRET + CALLER);
+    private static FakeStripe stripe;
+    private static Stack stack;
+    private static ConfigurableApplicationContext application;
+    private static Shop shop;
 
-    @BeforeEach
-    void needsTheUi() {
-        assumeTrue(scene.stack.temporal().uiUrl().isPresent(), "the embedded Temporal server has no UI");
+    private static TemporalUi ui;
+
+    @BeforeAll
+    static void start() throws IOException {
+        DeskBrowser.assumeInstalled();
+        stripe = new FakeStripe();
+        stack = Stack.startWithoutApplication(
+                Progress.printingTo(System.out),
+                StripeAccount.at(stripe, StackPlan.temporary(folder))
+                        .withoutLedger()
+                        .with("REFUNDS_PROVIDERS_STRIPE_READ_TIMEOUT", "20s")
+                        .with("REFUNDS_PROVIDERS_STRIPE_CONTRACT_VISIBILITY_DELAY", "5m")
+                        .with("REFUNDS_ADMISSION_TIMEOUT", "5s"),
+                DatabaseStartup::migrate);
+        application = InJvmApplication.start(stack.applicationVariables());
+        shop = Shop.at(stack, "shop");
+        assumeTrue(stack.temporal().uiUrl().isPresent(), "the embedded Temporal server has no UI");
+        ui = new TemporalUi(stack.temporal().uiUrl().orElseThrow());
     }
 
-    @Test
-    void a_refund_in_review_shows_what_its_send_found() {
-        scene.stripe.refuseNext(DeskScene.atStripe("RMA-7"), "\"code\":\"account_invalid\"");
-        askOverHttp("RMA-7", THIRTY);
-        awaitFoundBy("RMA-7", "review_fix_and_resend");
-
-        assertFirstScreenShows(
-                "RMA-7",
-                "temporal-review",
-                "30.00 EUR of order-RMA-7",
-                "declined: account_invalid",
-                "WAITS (review_fix_and_resend): an operator must decide");
-        assertThat(scene.moved("RMA-7")).isEmpty();
-        try (DeskBrowser ann = scene.ann()) {
-            assertThat(ann.open(scene.page("refund", "RMA-7"))
-                            .pictureAs("desk-stuck")
-                            .text())
-                    .contains("30.00");
-        }
-        var operators = new OperatorProbe(scene.stack);
-        Purchase.approve(operators.propose(CALLER, "RMA-7", "confirm_nothing_moved", ""));
-    }
-
-    @Test
-    void a_held_refund_shows_its_hold() {
-        askOverHttp("RMA-8", new Money(6_000, "CHF"));
-        awaitFoundBy("RMA-8", "held_approval");
-
-        assertFirstScreenShows("RMA-8", "temporal-held", "60.00 CHF of order-RMA-8", "WAITS (held_approval)");
-        assertThat(scene.shop.refunds().cancel("RMA-8")).isEqualTo(Cancellation.CANCELLED);
-    }
-
-    @Test
-    void the_desk_links_to_the_workflow_of_a_held_refund_but_not_of_a_queued_one() {
-        scene.shop.allowSendsTo("stripe", false);
-        try (DeskBrowser ann = scene.ann()) {
-            askOverHttp("RMA-12", new Money(6_000, "CHF"));
-            askOverHttp("RMA-13", THIRTY);
-            awaitFoundBy("RMA-12", "held_approval");
-
-            assertThat(ann.open(scene.page("refund", "RMA-12")).page.content())
-                    .contains("/namespaces/default/workflows/refund%2Ftickets%2FRMA-12");
-            assertThat(ann.open(scene.page("refund", "RMA-13")).page.content())
-                    .contains("order-RMA-13")
-                    .doesNotContain("/workflows/");
-            assertThat(Stream.of("RMA-12", "RMA-13").map(scene.shop.refunds()::cancel))
-                    .containsOnly(Cancellation.CANCELLED);
-        } finally {
-            scene.shop.allowSendsTo("stripe", true);
+    @AfterAll
+    static void stop() throws Exception {
+        // A skipped class has started only some of them.
+        for (AutoCloseable part : Arrays.asList(ui, shop, application, stack, stripe)) {
+            if (part != null) {
+                part.close();
+            }
         }
     }
 
-    @Test
-    void a_paid_refund_shows_its_lost_reply_and_its_look_up() {
-        scene.stripe.injectFaults(DeskScene.atStripe("RMA-9"), FakeProvider.Fault.REPLY_IS_LOST);
-        askOverHttp("RMA-9", THIRTY);
-        scene.shop.awaitState("RMA-9", "succeeded");
-        run("refund/tickets/RMA-9").getResult(RefundResult.class);
-
-        assertFirstScreenShows(
-                "RMA-9",
-                "temporal-paid",
-                "30.00 EUR was refunded at stripe",
-                "30.00 EUR: unknown",
-                "30.00 EUR: succeeded as");
-        assertThat(scene.moved("RMA-9")).containsExactly(3_000L);
+    @AfterEach
+    void resumeSends() {
+        shop.allowSendsTo("stripe", true);
     }
 
     @Test
-    void the_cause_of_a_wait_follows_the_refund_while_sends_are_paused() {
-        scene.shop.allowSendsTo("stripe", false);
+    void shows_a_hanging_send() {
+        var received = new CompletableFuture<Void>();
+        var respond = new CompletableFuture<Void>();
+        stripe.beforeRefunding(payment -> {
+            if (payment.equals(atStripe("RMA-1"))) {
+                received.complete(null);
+                respond.join();
+            }
+        });
         try {
-            scene.ask("RMA-10", THIRTY, "for Miller");
-            awaitFoundBy("RMA-10", "paused");
-            scene.dispute("RMA-10", true);
-            awaitFoundBy("RMA-10", "held_disputed");
-            scene.dispute("RMA-10", false);
-            awaitFoundBy("RMA-10", "paused");
+            startRefund("RMA-1");
+            Waits.await().until(received::isDone);
+
+            ui.open(workflowId("RMA-1"))
+                    .assertShows("30.00 EUR of order-RMA-1 at stripe, attempt 1")
+                    .saveScreenshot("hanging-send");
+            assertThat(run("RMA-1").describe().getRawDescription().getPendingActivitiesList())
+                    .extracting(activity -> activity.getActivityType().getName())
+                    .containsExactly("send");
         } finally {
-            scene.shop.allowSendsTo("stripe", true);
+            respond.complete(null);
         }
-        assertThat(run("refund/tickets/RMA-10").getResult(RefundResult.class).state())
-                .isEqualTo("succeeded");
-        assertThat(scene.moved("RMA-10")).containsExactly(3_000L);
+        assertPaidOnce("RMA-1");
+        ui.open(workflowId("RMA-1"))
+                .assertShows("30.00 EUR was refunded at stripe")
+                .saveScreenshot("paid");
     }
 
-    private WorkflowStub run(String id) {
-        return scene.shop.temporal.newUntypedWorkflowStub(id);
+    @Test
+    void shows_a_lost_response_and_refuses_to_cancel_it() {
+        stripe.injectFaults(atStripe("RMA-2"), FakeProvider.Fault.REPLY_IS_LOST);
+        WorkflowExecution first = startRefund("RMA-2");
+        awaitWaitingFor("RMA-2", "provider");
+        ui.open(workflowId("RMA-2"))
+                .assertShows("30.00 EUR of order-RMA-2 at stripe, attempt 1", "Next: reconcile", "outcome unknown")
+                .saveScreenshot("lost-response");
+
+        ui.requestCancellation();
+
+        awaitRunAfter(first, "RMA-2");
+        awaitWaitingFor("RMA-2", "provider");
+        ui.assertShows(RefundStarts.TOO_LATE_TO_CANCEL).saveScreenshot("too-late");
+        ui.open(workflowId("RMA-2")).assertShows("Too late to cancel", "Next: reconcile");
+        makeDue("RMA-2");
+        assertPaidOnce("RMA-2");
     }
 
-    /** Over HTTP, so that the run's input is ours. */
-    private void askOverHttp(String key, Money amount) {
-        String atStripe = DeskScene.atStripe(key);
-        scene.stripe.capture(atStripe, 8_400, amount.currency().toLowerCase(Locale.ROOT));
-        scene.shop.register(
+    @Test
+    void shows_a_review() {
+        stripe.refuseNext(atStripe("RMA-7"), "\"code\":\"account_invalid\"");
+        startRefund("RMA-7");
+        awaitWaitingFor("RMA-7", "review_fix_and_resend");
+
+        ui.open(workflowId("RMA-7"))
+                .assertShows("30.00 EUR of order-RMA-7 at stripe, attempt 1", "Needs review", "account_invalid")
+                .saveScreenshot("review");
+        assertThat(amountsPaid("RMA-7")).isEmpty();
+        try (DeskBrowser desk = logInAtDesk()) {
+            assertThat(desk.open(deskPage("RMA-7")).pictureAs("desk-stuck").page.content())
+                    .contains("/namespaces/default/workflows/refund%2Fshop%2FRMA-7");
+        }
+    }
+
+    @Test
+    void desk_does_not_link_to_a_run_that_has_not_started() {
+        shop.allowSendsTo("stripe", false);
+        registerPayment("RMA-3");
+        http().post("/v1/refunds", "RMA-3", IntakeClient.refundBody("order-RMA-3", 3_000, "EUR"));
+
+        try (DeskBrowser desk = logInAtDesk()) {
+            assertThat(desk.open(deskPage("RMA-3")).page.content())
+                    .contains("order-RMA-3")
+                    .doesNotContain("/workflows/");
+        }
+    }
+
+    @Test
+    void cancel_stops_a_queued_refund() {
+        shop.allowSendsTo("stripe", false);
+        startRefund("RMA-4");
+        awaitWaitingFor("RMA-4", "paused");
+
+        ui.open(workflowId("RMA-4")).assertShows(PAUSED).requestCancellation();
+
+        shop.await(
+                "a cancelled run",
+                "RMA-4",
+                () -> run("RMA-4").describe().getStatus()
+                        == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_CANCELED);
+        ui.open(workflowId("RMA-4")).assertShows("Canceled", "cancel", PAUSED).saveScreenshot("cancelled");
+        assertThat(auditLog("RMA-4")).containsExactly("cancel_refund by Temporal user");
+
+        shop.allowSendsTo("stripe", true);
+        startRun("RMA-4");
+        assertThat(run("RMA-4").getResult(RefundResult.class).state()).isEqualTo("cancelled");
+        assertThat(amountsPaid("RMA-4")).isEmpty();
+    }
+
+    @Test
+    void terminate_does_not_stop_a_refund() {
+        shop.allowSendsTo("stripe", false);
+        WorkflowExecution first = startRefund("RMA-5");
+        awaitWaitingFor("RMA-5", "paused");
+
+        ui.open(workflowId("RMA-5")).terminate();
+
+        Instant terminated = Instant.now();
+        awaitRunAfter(first, "RMA-5");
+        System.out.println("A new run started " + Duration.between(terminated, Instant.now()) + " after Terminate");
+        awaitWaitingFor("RMA-5", "paused");
+        ui.open(workflowId("RMA-5"))
+                .assertShows("Only Request Cancellation stops a refund", PAUSED)
+                .saveScreenshot("after-terminate");
+        shop.allowSendsTo("stripe", true);
+        assertPaidOnce("RMA-5");
+    }
+
+    @Test
+    void reset_retries_a_rejected_request_from_the_start_form() throws IOException {
+        String input = Guide.block("start-a-workflow", "{\"caller\": \"shop\", \"operationKey\": \"RMA-102");
+        ui.startWorkflow(workflowId("RMA-102"), input);
+        ui.open(workflowId("RMA-102")).assertShows("Failed", "This request stored no refund");
+        WorkflowExecution rejected = run("RMA-102").describe().getExecution();
+        registerPayment("4711");
+
+        ui.resetToFirstWorkflowTask();
+
+        awaitRunAfter(rejected, "RMA-102");
+        assertThat(run("RMA-102").getResult(RefundResult.class).state()).isEqualTo("succeeded");
+        assertThat(amountsPaid("4711")).containsExactly(1_000L);
+    }
+
+    /** Registers a payment, and starts the workflow that refunds 30.00 EUR of it. */
+    private static WorkflowExecution startRefund(String key) {
+        registerPayment(key);
+        return startRun(key);
+    }
+
+    private static WorkflowExecution startRun(String key) {
+        WorkflowOptions options = WorkflowOptions.newBuilder()
+                .setWorkflowId(workflowId(key))
+                .setTaskQueue(TaskQueues.REFUNDS)
+                .build();
+        return shop.temporal
+                .newUntypedWorkflowStub("RefundWorkflow", options)
+                .start(RefundRequest.of("shop", key, "order-" + key, 3_000, "EUR"));
+    }
+
+    private static void registerPayment(String key) {
+        stripe.capture(atStripe(key), 8_400, "eur");
+        shop.register(
                 "order-" + key,
-                new Payment.ProviderRef("stripe", StripeAccount.NAME, atStripe),
-                new Money(8_400, amount.currency()));
-        assertThat(http.post(
-                                "/v1/refunds",
-                                key,
-                                IntakeClient.refundBody("order-" + key, amount.minor(), amount.currency()))
-                        .status())
-                .isEqualTo(201);
+                new Payment.ProviderRef("stripe", StripeAccount.NAME, atStripe(key)),
+                new Money(8_400, "EUR"));
     }
 
-    private void awaitFoundBy(String key, String cause) {
-        String query = "RefundWaitsFor='" + cause + "' and RefundCaller='" + CALLER + "' and ExecutionStatus='Running'";
-        scene.shop.await(
-                query,
-                key,
-                () -> scene.shop
-                        .temporal
-                        .listExecutions(query)
-                        .anyMatch(run -> run.getExecution().getWorkflowId().endsWith("/" + key)));
+    private static void makeDue(String key) {
+        shop.updates
+                .sql("UPDATE refund_jobs SET next_run_at = UTC_TIMESTAMP(6), wake_at = NULL WHERE operation_key = ?")
+                .param(key)
+                .update();
     }
 
-    private void assertFirstScreenShows(String key, String picture, String... texts) {
-        String desk = scene.stack.applicationUrl() + scene.page("refund", key);
-        try (DeskBrowser browser = DeskBrowser.at(scene.stack.temporal().uiUrl().orElseThrow())) {
-            browser.page.setViewportSize(1440, 1080);
-            browser.open("/namespaces/default/workflows/refund%2F" + CALLER + "%2F" + key);
-            Stream.concat(Stream.of(texts), Stream.of(desk))
-                    .forEach(text -> PlaywrightAssertions.assertThat(
-                                    browser.page.getByText(text).first())
-                            .isInViewport());
-            browser.pictureAs(picture);
-        }
+    private static void awaitWaitingFor(String key, String cause) {
+        Waits.awaitUntil(
+                () -> "a run of " + key + " that waits for " + cause,
+                () -> cause.equals(
+                        run(key).describe().getTypedSearchAttributes().get(RefundSearchAttributes.WAITS_FOR)));
+    }
+
+    private static void awaitRunAfter(WorkflowExecution earlier, String key) {
+        Waits.awaitUntil(
+                () -> "a new run of " + key,
+                () -> !run(key).describe().getExecution().equals(earlier));
+    }
+
+    private static void assertPaidOnce(String key) {
+        assertThat(run(key).getResult(RefundResult.class).state()).isEqualTo("succeeded");
+        assertThat(amountsPaid(key)).containsExactly(3_000L);
+    }
+
+    private static List<Long> amountsPaid(String key) {
+        return stripe.paidOrPendingAmounts(atStripe(key));
+    }
+
+    private static List<String> auditLog(String key) {
+        return shop.updates
+                .sql("SELECT CONCAT(action, ' by ', operator) FROM operator_actions WHERE operation_key = ?")
+                .param(key)
+                .query(String.class)
+                .list();
+    }
+
+    private static IntakeClient http() {
+        return new IntakeClient(stack.applicationUrl(), "shop", stack.caller().secret());
+    }
+
+    private static DeskBrowser logInAtDesk() {
+        return DeskBrowser.at(stack.applicationUrl()).logIn(stack.operators().first());
+    }
+
+    private static String deskPage(String key) {
+        return "/desk/refund?caller=shop&key=" + key;
+    }
+
+    private static WorkflowStub run(String key) {
+        return shop.temporal.newUntypedWorkflowStub(workflowId(key));
+    }
+
+    private static String workflowId(String key) {
+        return "refund/shop/" + key;
     }
 }
