@@ -55,6 +55,7 @@ class InstancesIT {
 
     @Test
     void rolling_restart_loses_no_response() {
+        long succeededBefore = shop.count("succeeded");
         long accepted;
         try (Load load = Load.start(stack, shop, "rolling", instances)) {
             for (Instance instance : instances) {
@@ -68,7 +69,7 @@ class InstancesIT {
         shop.awaitIdle();
         Soak.awaitWebhooksSettled(stack, shop);
 
-        assertThat(shop.count("succeeded")).isEqualTo(accepted);
+        assertThat(shop.count("succeeded")).isEqualTo(succeededBefore + accepted);
         assertThat(shop.irregularAttempts())
                 .as("takeovers, and calls that nobody heard the end of")
                 .isEmpty();
