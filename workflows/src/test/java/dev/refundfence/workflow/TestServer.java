@@ -47,10 +47,13 @@ enum TestServer {
 
     static WorkerFactory startWorker(WorkflowServiceStubs connection, String taskQueue) {
         WorkerFactory factory = WorkerFactory.newInstance(WorkflowClient.newInstance(connection, WORKER_OPTIONS));
-        Worker worker = factory.newWorker(taskQueue);
-        worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
-        worker.registerActivitiesImplementations(FakeActivities.router());
+        register(factory.newWorker(taskQueue));
         factory.start();
         return factory;
+    }
+
+    static void register(Worker worker) {
+        worker.registerWorkflowImplementationTypes(RefundWorkflowImpl.class);
+        worker.registerActivitiesImplementations(FakeActivities.router());
     }
 }

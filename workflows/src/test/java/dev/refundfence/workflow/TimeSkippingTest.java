@@ -9,9 +9,9 @@ import dev.refundfence.services.Waits;
 import dev.refundfence.workflow.contract.TaskQueues;
 import io.temporal.failure.ApplicationFailure;
 import io.temporal.testing.TestWorkflowEnvironment;
-import io.temporal.worker.WorkerFactory;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,11 +21,14 @@ class TimeSkippingTest {
     @AutoClose
     private final TestWorkflowEnvironment temporal = TestServer.newEnvironment();
 
-    @AutoClose("shutdownNow")
-    private final WorkerFactory worker = TestServer.startWorker(temporal.getWorkflowServiceStubs(), TaskQueues.REFUNDS);
-
     private final FakeActivities activities = new FakeActivities();
     private final TestRefund refund = new TestRefund(temporal.getWorkflowServiceStubs(), false, activities);
+
+    @BeforeEach
+    void startWorker() {
+        TestServer.register(temporal.newWorker(TaskQueues.REFUNDS));
+        temporal.start();
+    }
 
     @Test
     void lost_refund_fails_its_run_after_a_day() {
