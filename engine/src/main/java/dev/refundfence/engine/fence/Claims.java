@@ -1,7 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
-
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.db.DatabaseClock;
@@ -141,6 +139,10 @@ public final class Claims {
 
     private static boolean tryToSkipQueue(LockedRefund refund, RateLimiter admissions) {
         PaymentsRecord payment = refund.payment.row();
+        if (payment.getReservedMinor() > refund.row.getAmountMinor()) {
+            // The payment has another open refund, and only the dispatcher limits how many are in progress.
+            return false;
+        }
         Permits permits =
                 admissions.tryToSkipQueue(refund.row, payment.getRefundedMinor() + payment.getOutsideMinor() > 0);
         if (permits == null) {
@@ -211,7 +213,7 @@ public final class Claims {
     public Optional<ValidRefundRequest> findOpen(RefundKey key) {
         return transactions.read(sql -> Optional.ofNullable(Jobs.find(sql, key))
                 .filter(row -> !row.getState().isClosed())
-                .map(Jobs::request));
+                .map(Jobs::workflowRequest));
     }
 
     private static ClaimAnswer refused(Result result, LockedRefund refund, RefundStatus status) {
@@ -281,10 +283,5 @@ public final class Claims {
 
     private static ClaimAnswer claimed(LockedRefund refund) {
         return new ClaimAnswer(Result.CLAIMED, refund.status(), refund.currentFence(), permits(refund));
-    }
-
-    public int countOpenClaims() {
-        return transactions.read(sql -> sql.fetchCount(
-                REFUND_ATTEMPTS, REFUND_ATTEMPTS.ENDED_AT.isNull(), REFUND_ATTEMPTS.WORKER.eq(holder.worker())));
     }
 }
