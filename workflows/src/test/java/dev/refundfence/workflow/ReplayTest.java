@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -61,17 +60,19 @@ class ReplayTest {
                 .hasStackTraceContaining("NonDeterministicException");
     }
 
-    /** The SDK warns of unread promises when it closes a run. A replay does that before it returns, unlike a live run. */
-    @ParameterizedTest
-    @ValueSource(strings = {"lost-response.json", "review.json", "cancel.json"})
-    void finished_wait_logs_no_warning(Path file) throws Exception {
+    /**
+     * The SDK warns of a cancelled timer that nobody has read when it evicts an unfinished run. This history has such a timer, and its replay
+     * ends with such an eviction.
+     */
+    @Test
+    void finished_wait_logs_no_warning() throws Exception {
         var log = new ListAppender<ILoggingEvent>();
         var sdk = (Logger) LoggerFactory.getLogger("io.temporal.internal.sync");
         log.start();
         sdk.addAppender(log);
         sdk.setLevel(Level.WARN);
         try {
-            replay(file, RefundWorkflowImpl.class);
+            replay(Path.of("too-late-cancel.json"), RefundWorkflowImpl.class);
         } finally {
             sdk.setLevel(null);
             sdk.detachAppender(log);
