@@ -142,11 +142,7 @@ class ProductionIT {
 
     @Test
     void callers_trace_goes_on_through_claim_call_and_write_and_is_in_the_log() throws IOException {
-        String trace = UUID.randomUUID().toString().replace("-", "");
-        SHOP.capture("traced", 100, "TWD");
-
-        IntakeClient.send(client.signed("POST", "/v1/refunds", "traced", IntakeClient.refundBody("traced", 100, "TWD"))
-                .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
+        String trace = refundUntilThisInstanceSends();
 
         List<String> steps = List.of(
                 "http post /v1/refunds",
@@ -156,15 +152,30 @@ class ProductionIT {
                 "RunActivity:complete");
         SHOP.await(
                 "the spans " + steps,
-                "traced",
+                "traced-0",
                 () -> spans(trace).stream().map(Span::getName).toList().containsAll(steps));
         assertThat(spans(trace))
                 .filteredOn(span -> span.getName().equals("ledger send"))
                 .singleElement()
                 .asString()
                 .contains("succeeded");
-        assertThat(Files.readAllLines(instance.log()))
-                .anySatisfy(line -> assertThat(line).contains("send of attempt", "\"traceId\":\"" + trace));
+    }
+
+    /** Returns the trace id of that refund. Temporal may give a send to the stack's other instance, which exports no spans. */
+    private static String refundUntilThisInstanceSends() throws IOException {
+        SHOP.capture("traced", 3_000, "TWD");
+        for (int i = 0; i < 30; i++) {
+            String key = "traced-" + i;
+            String trace = UUID.randomUUID().toString().replace("-", "");
+            IntakeClient.send(client.signed("POST", "/v1/refunds", key, IntakeClient.refundBody("traced", 100, "TWD"))
+                    .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
+            SHOP.awaitState(key, "succeeded");
+            if (Files.readAllLines(instance.log()).stream()
+                    .anyMatch(line -> line.contains("send of attempt") && line.contains("\"traceId\":\"" + trace))) {
+                return trace;
+            }
+        }
+        throw new AssertionError("the instance has logged no send with its caller's trace id");
     }
 
     @Test
@@ -174,7 +185,7 @@ class ProductionIT {
         IntakeClient.send(client.signed("GET", "/v1/payments/ann@shop.example", null, "")
                 .header("traceparent", "00-" + trace + "-b7ad6b7169203331-01"));
 
-        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        SHOP.await("the request's span", "traced-0", () -> !spans(trace).isEmpty());
         assertThat(spans(trace)).asString().contains("/v1/payments/{paymentId}").doesNotContain("shop.example");
     }
 
@@ -191,7 +202,7 @@ class ProductionIT {
                 .body("name=ann&password=my-secret%zz")
                 .exchange((request, response) -> response.getStatusCode());
 
-        SHOP.await("the request's span", "traced", () -> !spans(trace).isEmpty());
+        SHOP.await("the request's span", "traced-0", () -> !spans(trace).isEmpty());
         assertThat(spans(trace))
                 .asString()
                 .contains("InvalidParameterException")
