@@ -33,8 +33,7 @@ import org.springframework.context.annotation.DependsOn;
 @Configuration(proxyBeanMethods = false)
 class TemporalConfiguration {
 
-    // Few pollers suffice, because a worker usually gets a provider call eagerly, with the response to its workflow
-    // task.
+    // Fewer than for workflow tasks, because an ordinary refund has two of those and only one regular activity.
     private static final int ACTIVITY_POLLERS = 8;
 
     // With the SDK's default of 5 pollers, the slowest requests of 32 concurrent clients take seconds.
