@@ -22,6 +22,7 @@ import io.temporal.client.WorkflowNotFoundException;
 import io.temporal.client.WorkflowServiceException;
 import io.temporal.client.WorkflowTargetOptions;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -44,6 +45,10 @@ public final class Dispatcher {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+
+    // How long a busy worker may need to claim a refund once it has the workflow task. It must be well below the 8 seconds
+    // after which a worker with a hanging local activity gets a new task.
+    private static final Duration TIME_TO_CLAIM = Duration.ofSeconds(4);
 
     // A round calls only the database, where every statement has a time-out.
     private static final Duration ROUND_LIMIT = Duration.ofMinutes(2);
@@ -179,7 +184,7 @@ public final class Dispatcher {
         // Check the database last: during an outage of Temporal, describe() blocks, and the run may claim its refund
         // meanwhile.
         boolean isStuck = run.getStatus() == WorkflowExecutionStatus.WORKFLOW_EXECUTION_STATUS_RUNNING
-                && (!isRunOf(key, run) || hasNoWorker || !isWaitingForFreeWorker(run.getRawDescription()))
+                && (!isRunOf(key, run) || hasNoWorker || !isOnlyDelayed(run.getRawDescription()))
                 && admissions.isUnclaimed(refund);
         return isStuck ? run : null;
     }
@@ -216,10 +221,13 @@ public final class Dispatcher {
         }
     }
 
-    private static boolean isWaitingForFreeWorker(DescribeWorkflowExecutionResponse run) {
+    /** Whether the run's workflow task waits for a worker, or has only just got one, as happens in a backlog. */
+    private static boolean isOnlyDelayed(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
+        Instant startedAt = Instant.ofEpochSecond(task.getLastStartedTime().getSeconds(), task.getLastStartedTime().getNanos());
         return task.getAttempt() == 1
-                && task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED;
+                && (task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED
+                        || startedAt.plus(TIME_TO_CLAIM).isAfter(Instant.now()));
     }
 
     private void lookUp(Admissions.LookUp lookUp) {

@@ -13,12 +13,15 @@ import io.temporal.api.common.v1.WorkflowExecution;
 import io.temporal.api.enums.v1.WorkflowExecutionStatus;
 import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
+import io.temporal.client.WorkflowExecutionDescription;
 import io.temporal.client.WorkflowOptions;
 import io.temporal.client.WorkflowStub;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptor;
+import io.temporal.common.interceptors.WorkflowClientCallsInterceptor.DescribeWorkflowOutput;
 import io.temporal.common.interceptors.WorkflowClientCallsInterceptorBase;
 import io.temporal.common.interceptors.WorkflowClientInterceptorBase;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -86,7 +89,7 @@ class StuckRunTest {
         newestRun().cancel();
         scene.change(job, ADMISSION_RAN_OUT);
 
-        dispatchUntil(() -> scene.claims.findOpen(key).isEmpty(), client);
+        dispatchUntil(() -> scene.claims.findOpen(key).isEmpty(), clientThatDescribes(asked -> asked));
 
         assertThat(SharedTables.SQL
                         .sql("SELECT state FROM refund_jobs")
@@ -142,6 +145,16 @@ class StuckRunTest {
         assertThat(openRunId()).isEqualTo(waiting);
     }
 
+    @Test
+    void run_that_has_just_got_a_worker_is_kept() throws InterruptedException {
+        String delayed = startAndKeepTaskOpen();
+        scene.change(job, ADMISSION_RAN_OUT);
+
+        dispatchUntil(this::isAdmitted, clientThatDescribes(asked -> asked, Duration.ZERO));
+
+        assertThat(openRunId()).isEqualTo(delayed);
+    }
+
     /** Temporal on MySQL may answer for {@code aB1} with the run of {@code Ab1}. */
     @Test
     void run_of_a_key_in_another_case_is_replaced() throws InterruptedException {
@@ -179,7 +192,7 @@ class StuckRunTest {
     /** Changes the refund's row, and runs a dispatcher until it has admitted the refund and handed it over. */
     private void dispatchAfter(String change) throws InterruptedException {
         scene.change(job, change);
-        dispatchUntil(this::isAdmitted, client);
+        dispatchUntil(this::isAdmitted, clientThatDescribes(asked -> asked));
     }
 
     private void dispatchUntil(BooleanSupplier done, WorkflowClient through) throws InterruptedException {
@@ -200,14 +213,29 @@ class StuckRunTest {
         });
     }
 
+    /** Shows an open workflow task as a minute old, so that no test has to wait until it counts as stuck. */
     private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which) {
+        return clientThatDescribes(which, Duration.ofMinutes(1));
+    }
+
+    private static DescribeWorkflowOutput withTaskAge(DescribeWorkflowOutput output, Duration age) {
+        var run = output.getDescription().getRawDescription().toBuilder();
+        if (run.getPendingWorkflowTask().hasLastStartedTime()) {
+            run.getPendingWorkflowTaskBuilder()
+                    .getLastStartedTimeBuilder()
+                    .setSeconds(Instant.now().minus(age).getEpochSecond());
+        }
+        return new DescribeWorkflowOutput(new WorkflowExecutionDescription(run.build(), client.getOptions().getDataConverter()));
+    }
+
+    private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which, Duration taskAge) {
         var interceptor = new WorkflowClientInterceptorBase() {
             @Override
             public WorkflowClientCallsInterceptor workflowClientCallsInterceptor(WorkflowClientCallsInterceptor next) {
                 return new WorkflowClientCallsInterceptorBase(next) {
                     @Override
                     public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
-                        return super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution())));
+                        return withTaskAge(super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution()))), taskAge);
                     }
                 };
             }
