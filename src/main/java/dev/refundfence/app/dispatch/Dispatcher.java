@@ -46,7 +46,8 @@ public final class Dispatcher {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
-    // How long a busy worker may need to claim a refund once it has the workflow task. It must be well below the 8 seconds
+    // How long a busy worker may need to claim a refund once it has the workflow task. It must be well below the 8
+    // seconds
     // after which a worker with a hanging local activity gets a new task.
     private static final Duration TIME_TO_CLAIM = Duration.ofSeconds(4);
 
@@ -224,7 +225,9 @@ public final class Dispatcher {
     /** Whether the run's workflow task waits for a worker, or has only just got one, as happens in a backlog. */
     private static boolean isOnlyDelayed(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
-        Instant startedAt = Instant.ofEpochSecond(task.getLastStartedTime().getSeconds(), task.getLastStartedTime().getNanos());
+        Instant startedAt = Instant.ofEpochSecond(
+                task.getLastStartedTime().getSeconds(),
+                task.getLastStartedTime().getNanos());
         return task.getAttempt() == 1
                 && (task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED
                         || startedAt.plus(TIME_TO_CLAIM).isAfter(Instant.now()));

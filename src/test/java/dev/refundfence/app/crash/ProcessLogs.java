@@ -20,8 +20,7 @@ record ProcessLogs(Path folder) {
 
     private static final Pattern WRITE =
             Pattern.compile("\"(complete|reschedule|fail|manualReview) returned .*SUPERSEDED");
-    private static final Pattern CALL =
-            Pattern.compile("\"(send|reconcile) returned .*(SUPERSEDED|already_begun)");
+    private static final Pattern CALL = Pattern.compile("\"(send|reconcile) returned .*(SUPERSEDED|already_begun)");
 
     /** The number of writes that were refused as superseded. */
     long blockedWrites() {

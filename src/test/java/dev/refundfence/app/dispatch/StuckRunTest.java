@@ -225,7 +225,8 @@ class StuckRunTest {
                     .getLastStartedTimeBuilder()
                     .setSeconds(Instant.now().minus(age).getEpochSecond());
         }
-        return new DescribeWorkflowOutput(new WorkflowExecutionDescription(run.build(), client.getOptions().getDataConverter()));
+        return new DescribeWorkflowOutput(new WorkflowExecutionDescription(
+                run.build(), client.getOptions().getDataConverter()));
     }
 
     private static WorkflowClient clientThatDescribes(UnaryOperator<WorkflowExecution> which, Duration taskAge) {
@@ -235,7 +236,9 @@ class StuckRunTest {
                 return new WorkflowClientCallsInterceptorBase(next) {
                     @Override
                     public DescribeWorkflowOutput describe(DescribeWorkflowInput input) {
-                        return withTaskAge(super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution()))), taskAge);
+                        return withTaskAge(
+                                super.describe(new DescribeWorkflowInput(which.apply(input.getWorkflowExecution()))),
+                                taskAge);
                     }
                 };
             }
