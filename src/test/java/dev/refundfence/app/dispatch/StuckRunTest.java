@@ -220,9 +220,9 @@ class StuckRunTest {
 
     private static DescribeWorkflowOutput withTaskAge(DescribeWorkflowOutput output, Duration age) {
         var run = output.getDescription().getRawDescription().toBuilder();
-        if (run.getPendingWorkflowTask().hasLastStartedTime()) {
+        if (run.getPendingWorkflowTask().hasStartedTime()) {
             run.getPendingWorkflowTaskBuilder()
-                    .getLastStartedTimeBuilder()
+                    .getStartedTimeBuilder()
                     .setSeconds(Instant.now().minus(age).getEpochSecond());
         }
         return new DescribeWorkflowOutput(new WorkflowExecutionDescription(
