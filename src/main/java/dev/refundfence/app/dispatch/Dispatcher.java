@@ -226,8 +226,7 @@ public final class Dispatcher {
     private static boolean isOnlyDelayed(DescribeWorkflowExecutionResponse run) {
         var task = run.getPendingWorkflowTask();
         Instant startedAt = Instant.ofEpochSecond(
-                task.getStartedTime().getSeconds(),
-                task.getStartedTime().getNanos());
+                task.getStartedTime().getSeconds(), task.getStartedTime().getNanos());
         return task.getAttempt() == 1
                 && (task.getState() == PendingWorkflowTaskState.PENDING_WORKFLOW_TASK_STATE_SCHEDULED
                         || startedAt.plus(TIME_TO_CLAIM).isAfter(Instant.now()));

@@ -134,8 +134,16 @@ class RefundCostIT {
         SHOP.awaitAttempt(first, "send pending");
         rows.postpone(Duration.ofHours(1));
         // Its old timer still fires, and that claim must not be counted.
-        String isAsleep = "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key = ? AND wake_at > next_run_at";
-        SHOP.await("a new timer", first, () -> OWNER.sql(isAsleep).params(CALLER, first).query(Long.class).single() == 1);
+        String isAsleep =
+                "SELECT COUNT(*) FROM refund_jobs WHERE caller = ? AND operation_key = ? AND wake_at > next_run_at";
+        SHOP.await(
+                "a new timer",
+                first,
+                () -> OWNER.sql(isAsleep)
+                                .params(CALLER, first)
+                                .query(Long.class)
+                                .single()
+                        == 1);
         copyFirstRefund("stripe", name, openRefunds - 1, "reserved_minor");
         STRIPE.setStatusOfAllRefunds("pi_" + name, "pending");
         STRIPE.setInitialStatus("pi_" + name, "succeeded");
