@@ -34,7 +34,6 @@ import picocli.CommandLine.Spec;
             ProviderControlsCommand.RateLimit.class,
             RecoveryCommand.class,
             ProviderCheckCommand.ProviderGroup.class,
-            RestartWorkflow.class,
             Verify.class,
             Erase.class,
             GenerateCompletion.class,

@@ -151,9 +151,7 @@ public enum OperatorProblem implements ProblemCode {
     /** Other settlement files are being stored. Upload this one again in a minute. */
     TOO_MANY_FILES(429, "Too many files"),
     /** The issuer of the single sign-on does not answer. Try again. */
-    ISSUER_UNAVAILABLE(503, "Issuer unavailable"),
-    /** Temporal did not answer when a workflow was to be restarted. Try again; that is safe. */
-    TEMPORAL_UNAVAILABLE(503, "Temporal unavailable");
+    ISSUER_UNAVAILABLE(503, "Issuer unavailable");
 
     private final int status;
     private final String title;

@@ -37,7 +37,6 @@ class MainTest {
                 "resume",
                 "rate-limit",
                 "recovery",
-                "restart-workflow",
                 "verify",
                 "erase",
                 "generate-completion"

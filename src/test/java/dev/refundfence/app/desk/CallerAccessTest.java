@@ -92,7 +92,6 @@ class CallerAccessTest {
             GET /operator/v1/refunds/shop/$review
             GET /operator/v1/payments/shop/$payment
             POST /operator/v1/refunds {"dry_run":false,"caller":"shop","operation_key":"k$hex","payment_id":"$payment","amount_minor":1,"currency":"EUR"}
-            POST /operator/v1/refunds/shop/$review/restart-workflow {}
             POST /operator/v1/payments/shop/$payment/resolutions {}
             POST /operator/v1/reviews/shop/$review/resolutions {"resolution":"look_up_again","version":"$version","evidence":"e","reason":"r"}
             POST /operator/v1/resolutions/$proposal/approve {"effect":"$effect"}

@@ -45,7 +45,7 @@ class OperateIT {
     }
 
     @Test
-    void paused_refund_waits_gets_a_new_run_and_is_sent_after_the_resume() {
+    void paused_refund_is_sent_after_the_resume() {
         shop.capture("pay-held", 900, "TWD");
         shop.capture("pay-held-2", 900, "TWD");
         assertThat(refunds("pause", "ledger", "--reason", "it moves house"))
@@ -53,7 +53,6 @@ class OperateIT {
                 .endsWith("exit 0");
         try {
             shop.refunds().request(refundRequest("held-1", "pay-held", 900));
-            assertThat(refunds("restart-workflow", "held-1")).contains("its run was ended, and another one started");
             assertThat(shop.state("held-1")).isEqualTo("ready");
             shop.refunds().request(refundRequest("held-2", "pay-held-2", 900));
             assertThat(refunds("cancel", "held-2"))

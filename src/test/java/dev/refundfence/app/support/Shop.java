@@ -190,7 +190,7 @@ public final class Shop implements AutoCloseable {
 
     public void allowSendsTo(String provider, boolean sends) {
         updates.sql("INSERT INTO provider_controls (provider, sends_paused, pause_reason, changed_by, changed_at)"
-                        + " VALUES (?, ?, 'the test says so', 'test', UTC_TIMESTAMP(6))"
+                        + " VALUES (?, ?, 'provider maintenance', 'test', UTC_TIMESTAMP(6))"
                         + " ON DUPLICATE KEY UPDATE sends_paused = ?")
                 .params(provider, !sends, !sends)
                 .update();

@@ -52,6 +52,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
         RefundKey key = requests.acceptInput(request);
         while (true) {
             woken = false;
+            // If it is too late to cancel, this replaces the run and does not return.
             cancellation.cancelRefundIfRequested(key);
 
             ClaimAnswer claim = database.claim(key, Workflow.randomUUID());
@@ -61,6 +62,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
                 refund = writeResult(claim.fence(), verdict).orElse(refund);
             }
 
+            // Let an "accept" update respond before the run ends.
             Workflow.await(Workflow::isEveryHandlerFinished);
             if (refund.state().isClosed() && !woken) {
                 return finish(key, refund, claim.deskUrl());

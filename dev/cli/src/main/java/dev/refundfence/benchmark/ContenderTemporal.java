@@ -95,7 +95,6 @@ final class ContenderTemporal {
                 // A signal with event id 2 came with the start (signal-with-start), which is billed as one action and
                 // is already counted.
                 case EVENT_TYPE_WORKFLOW_EXECUTION_SIGNALED -> event.getEventId() == 2 ? 0 : 1;
-                case EVENT_TYPE_MARKER_RECORDED -> marker.getMarkerName().endsWith("SideEffect") ? 1 : 0;
                 default -> 0;
             };
         }

@@ -78,17 +78,6 @@ final class DemoOperators {
                 .forEach(review -> proposeResolution(review, resolution).toBodilessEntity());
     }
 
-    /** Restarts the refund's workflow, which is safe in any state. */
-    void restartWorkflow(NewRefund request) {
-        post(
-                        proposer,
-                        "/refunds/{caller}/{key}/restart-workflow",
-                        Map.of("reason", "no progress"),
-                        caller,
-                        request.key())
-                .toBodilessEntity();
-    }
-
     private void resolveByNewLookUp(Review review) {
         Map<String, String> resolution = Map.of(
                 "resolution", "look_up_again",

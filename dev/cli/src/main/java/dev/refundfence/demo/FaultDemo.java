@@ -8,6 +8,11 @@ import dev.refundfence.client.Registration;
 import dev.refundfence.core.Money;
 import dev.refundfence.demo.ExampleFile.ShopPayment;
 import dev.refundfence.services.Stack;
+import dev.refundfence.workflow.contract.WorkflowIds;
+import io.temporal.client.WorkflowClient;
+import io.temporal.client.WorkflowNotFoundException;
+import io.temporal.serviceclient.WorkflowServiceStubs;
+import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Iterator;
@@ -174,14 +179,34 @@ record FaultDemo(Stack stack, FaultyProvider provider, boolean kill, PrintStream
                 }
                 operators.resolveByNewLookUp();
                 // On a busy machine, Temporal's embedded test server can refuse a workflow run's tasks for ever
-                // ("invalid history builder state"). Restarting the workflows gets them going again.
+                // ("invalid history builder state"). The application replaces a terminated run.
                 if (stack.temporal().isEmbedded() && System.nanoTime() > stuckAt) {
                     out.println("the embedded Temporal server may have lost track of a run: starting new runs");
-                    accepted.forEach(operators::restartWorkflow);
+                    terminateRuns(accepted);
                     stuckAt = System.nanoTime() + STALL_TIMEOUT.toNanos();
                 }
                 LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
+        }
+    }
+
+    private void terminateRuns(List<NewRefund> refunds) {
+        WorkflowServiceStubs temporal = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget(stack.temporal().address())
+                .build());
+        WorkflowClient client = WorkflowClient.newInstance(temporal);
+        try {
+            for (NewRefund refund : refunds) {
+                try {
+                    client.newUntypedWorkflowStub(
+                                    WorkflowIds.forRefund(stack.caller().caller(), refund.key()))
+                            .terminate("no progress");
+                } catch (WorkflowNotFoundException closed) {
+                    // This refund has no open run, so there is nothing to replace.
+                }
+            }
+        } finally {
+            temporal.shutdownNow();
         }
     }
 

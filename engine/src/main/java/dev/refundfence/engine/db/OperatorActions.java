@@ -70,7 +70,6 @@ public final class OperatorActions {
         EXPLAIN_DIFFERENCE,
         /** An operator retried an event for a caller, whose delivery had been given up. */
         REDRIVE,
-        RESTART_WORKFLOW,
         START_RECOVERY,
         /** An approver ended recovery mode. The detail says whether data may be lost. */
         END_RECOVERY,

@@ -13,6 +13,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.db.DatabaseLogin;
 import dev.refundfence.engine.db.Databases;
+import dev.refundfence.engine.db.OperatorActions;
 import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.Dispute;
@@ -31,8 +32,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.MediaType;
-import org.springframework.web.client.RestClient;
 
 /** Find, a payment and the audit log, in a real browser whose zone is Taipei's. */
 @EndToEndTest
@@ -251,29 +250,24 @@ class DeskFindIT {
     @Test
     @Tag("long")
     @Tag("desk")
-    void what_an_operator_did_over_the_api_is_listed_filtered_and_exported() throws IOException {
+    void audit_log_is_listed_filtered_and_exported() throws IOException {
         var operator = stack.operators().first();
-        RestClient.create(stack.applicationUrl())
-                .post()
-                .uri("/operator/v1/refunds/boutique/return-7733/restart-workflow")
-                .headers(headers -> headers.setBasicAuth(operator.name(), operator.secret()))
-                .contentType(MediaType.APPLICATION_JSON)
-                .body(Map.of("reason", "@" + SCRIPT))
-                .retrieve()
-                .toBodilessEntity();
+        var refund = new OperatorActions.ActionTarget(CALLER, "return-7733", null, new Money(12_800, "JPY"));
+        new OperatorActions(owner)
+                .record(new OperatorActions.Action(
+                        operator.name(), OperatorActions.Kind.REDRIVE, refund, null, "@" + SCRIPT));
 
         viewer.open("/desk").follow("Audit log").assertAccessible();
         assertThat(viewer.text()).contains("viewer Logged in");
         viewer.type("Our refund id", "return-7733")
-                .select("Action", "Restarted a workflow")
+                .select("Action", "Sent an event again")
                 .press("Filter");
 
-        assertThat(viewer.text()).contains(operator.name() + " Restarted a workflow return-7733 JP¥12,800 @" + SCRIPT);
+        assertThat(viewer.text()).contains(operator.name() + " Sent an event again return-7733 JP¥12,800 @" + SCRIPT);
         assertThat(viewer.download("Export CSV"))
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("+08:00," + operator.name() + ",restart_workflow,,boutique,return-7733,12800,JPY,'@" + SCRIPT
-                        + ",,");
+                .endsWith("+08:00," + operator.name() + ",redrive,,boutique,return-7733,12800,JPY,'@" + SCRIPT + ",,");
     }
 }

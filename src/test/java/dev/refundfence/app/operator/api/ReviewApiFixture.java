@@ -63,9 +63,6 @@ import dev.refundfence.refund.ValidRefundRequest;
 import dev.refundfence.services.DatabaseServer;
 import dev.refundfence.services.LoginFile;
 import dev.refundfence.services.SchemaAccess;
-import io.temporal.client.WorkflowClient;
-import io.temporal.serviceclient.WorkflowServiceStubs;
-import io.temporal.serviceclient.WorkflowServiceStubsOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -136,7 +133,6 @@ final class ReviewApiFixture implements AutoCloseable {
         RecoveryController.class,
         RecoveryMonitor.class,
         DataLossDetector.class,
-        WorkflowRestartController.class,
         OperatorActions.class,
         DatabaseProblems.class
     })
@@ -194,13 +190,6 @@ final class ReviewApiFixture implements AutoCloseable {
                             Recovery.class,
                             () -> new Recovery(transactions, beans.getBean(DataLossDetector.class), Set.of("ledger")));
                     beans.registerBean(Transactions.class, () -> transactions);
-                    // Nothing listens there. Only WorkflowRestartController would call it.
-                    beans.registerBean(
-                            WorkflowClient.class,
-                            () -> WorkflowClient.newInstance(
-                                    WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
-                                            .setTarget("127.0.0.1:1")
-                                            .build())));
                     beans.registerBean(OperatorPermissions.class, () -> STAFF);
                     beans.registerBean(Providers.class, () -> new Providers(Map.of("ledger", LEDGER)));
                 })

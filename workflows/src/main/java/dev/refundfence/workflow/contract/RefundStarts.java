@@ -86,7 +86,7 @@ public final class RefundStarts {
         }
     }
 
-    /** Terminates a run whose cancellation came too late, and starts another. If that start fails, the dispatcher makes up for it. */
+    /** Terminates a run whose cancellation came too late, and starts another. If that start fails, the dispatcher starts a run for a refund that is still open. */
     public static void replaceCancelledRun(WorkflowClient client, RefundKey key, String runId) {
         client.newUntypedWorkflowStub(WorkflowTargetOptions.newBuilder()
                         .setWorkflowId(WorkflowIds.forRefund(key))
