@@ -37,6 +37,7 @@
     <module>clients/testkit</module>
     <module>workflows</module>
     <module>clients/spring-boot-starter</module>
+    <module>clients/spring-boot-starter-test</module>
     <module>engine</module>
     <module>activities</module>
     <module>ledger</module>
@@ -55,7 +56,7 @@
     <!-- False in the modules that others depend on, which a release stages. -->
     <internal>true</internal>
     <!-- The modules that are in neither production jar, and so not in the bill of materials. -->
-    <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-services,refund-fence-ledger-faults,refund-fence-simulator,refund-fence-dev-cli</not.shipped>
+    <not.shipped>refund-fence-provider-testkit,refund-fence-fakes,refund-fence-client-testkit,refund-fence-spring-boot-starter,refund-fence-spring-boot-starter-test,refund-fence-services,refund-fence-ledger-faults,refund-fence-simulator,refund-fence-dev-cli</not.shipped>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-30T00:00:00Z</project.build.outputTimestamp>
 
@@ -418,12 +419,8 @@
     </profile>
 
     <profile>
-      <!-- Used by ./refunds release, which also names the staging folder: see docs/how-to/release.md. -->
+      <!-- Used by ./refunds install and ./refunds release, which name the repository to deploy to. -->
       <id>release</id>
-      <properties>
-        <!-- A copy in the local repository would hide a gap in the staging folder. -->
-        <maven.install.skip>true</maven.install.skip>
-      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -461,7 +458,7 @@
             <executions><execution><goals><goal>jar</goal></goals></execution></executions>
           </plugin>
           <plugin>
-            <!-- Writes the staging folder in the layout of a Maven repository. -->
+            <!-- Deploys only the modules that others depend on. -->
             <artifactId>maven-deploy-plugin</artifactId>
             <version>3.2.0</version>
             <configuration><skip>${internal}</skip></configuration>

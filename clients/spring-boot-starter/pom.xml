@@ -29,8 +29,17 @@
     <dependency><groupId>com.fasterxml.jackson.jr</groupId><artifactId>jackson-jr-objects</artifactId></dependency>
     <!-- Verifies the signature of an event. -->
     <dependency><groupId>com.standardwebhooks</groupId><artifactId>standardwebhooks</artifactId></dependency>
+    <!-- For the transport temporal. A shop that uses it has its own Temporal SDK, and the others should not get one from us. -->
+    <dependency>
+      <groupId>dev.refundfence</groupId>
+      <artifactId>refund-fence-workflows</artifactId>
+      <exclusions>
+        <exclusion><groupId>io.temporal</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- The following are used only if the shop has them: to go through Temporal, to receive events, for gauges, and for the health endpoint. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-webmvc</artifactId><optional>true</optional></dependency>
     <dependency><groupId>jakarta.servlet</groupId><artifactId>jakarta.servlet-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><optional>true</optional></dependency>
@@ -46,7 +55,6 @@
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-services</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId><scope>test</scope></dependency>
-    <!-- A shop's own test, as the guide shows it. -->
     <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-test</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><scope>test</scope></dependency>

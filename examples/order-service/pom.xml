@@ -20,8 +20,7 @@
 
   <dependencies>
     <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-spring-boot-starter</artifactId><version>${refundfence.version}</version></dependency>
-    <!-- These two start the refunds' workflows. With refund-fence.transport=http, the shop needs neither. -->
-    <dependency><groupId>dev.refundfence</groupId><artifactId>refund-fence-workflows</artifactId><version>${refundfence.version}</version></dependency>
+    <!-- The shop's own WorkflowClient. With refund-fence.transport=http, the shop does not need it. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-spring-boot-starter</artifactId><version>1.38.0</version></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
     <!-- Shows refunds that cannot be delivered, at /actuator/health. -->

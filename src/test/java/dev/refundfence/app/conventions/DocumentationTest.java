@@ -104,6 +104,15 @@ class DocumentationTest {
                 .containsIgnoringWhitespaces(Guide.block("start-a-workflow", call));
     }
 
+    @ParameterizedTest
+    @CsvSource({"class Shop, Shop.java", "class Returns implements, Returns.java", "class ReturnsTest, ReturnsTest.java"
+    })
+    void spring_guide_shows_the_shop_that_the_tests_run(String text, String file) throws IOException {
+        assertThat(HOME.resolve("clients/spring-boot-starter-test/src/test/java/com/example/shop/" + file))
+                .content()
+                .isEqualToIgnoringWhitespace(Guide.block("spring-boot", text));
+    }
+
     @Test
     void readme_shows_the_command_of_the_guide() throws IOException {
         String commands = Guide.block("start-a-workflow", "temporal workflow start");

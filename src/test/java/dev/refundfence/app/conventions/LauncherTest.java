@@ -103,6 +103,28 @@ class LauncherTest {
     }
 
     @Test
+    void install_deploys_only_to_a_given_repository(@TempDir Path home) throws Exception {
+        project(home, "echo maven $*");
+
+        assertThat(in(home, "install -o")).contains(" -o install\n").endsWith("exit 0");
+        assertThat(in(home, "install -s ci.xml --repository file:/srv/maven --server=shop"))
+                .contains(" -s ci.xml -Dmaven.install.skip -DaltDeploymentRepository=shop::file:/srv/maven deploy\n");
+        assertThat(in(home, "install --repository /srv/maven"))
+                .contains("must be a URL")
+                .endsWith("exit 2");
+        assertThat(in(home, "install -o --repository"))
+                .contains("needs a value")
+                .endsWith("exit 2");
+    }
+
+    @Test
+    void install_fails_with_maven(@TempDir Path home) throws Exception {
+        project(home, "exit 1");
+
+        assertThat(in(home, "install")).doesNotContain("installed in").endsWith("exit 1");
+    }
+
+    @Test
     void named_test_that_has_not_run_fails(@TempDir Path home) throws Exception {
         project(home, """
         mkdir -p engine/target

@@ -20,7 +20,7 @@ enum Dialect {
                     (SELECT relnamespace::regnamespace FROM pg_class WHERE oid = to_regclass('refund_outbox'))),
                 extract(epoch FROM pg_postmaster_start_time())""",
             "SELECT CAST(floor(extract(epoch FROM clock_timestamp()) * 1000) AS BIGINT)"),
-    /** For an application's tests only. Of two concurrent inserts of one key, the second throws. */
+    /** For an application's tests and a first try. Of two concurrent inserts of one key, the second throws. */
     H2(
             "outbox-postgresql.sql",
             "",

@@ -37,7 +37,8 @@ public final class OutboxRelay implements SmartLifecycle {
 
     /**
      * For tests: on this thread, and outside any transaction, sends or polls every unfinished row once, whether it is due or not. It
-     * returns when the listeners have run. Set {@code refund-fence.outbox.threads=0} so that nothing else works on the rows.
+     * returns when the listeners have run. Nothing else may work on the rows, so use {@code @AutoConfigureFakeRefundClient}
+     * or set {@code refund-fence.outbox.threads=0}.
      */
     public void drain() {
         outbox.makeAllDue();

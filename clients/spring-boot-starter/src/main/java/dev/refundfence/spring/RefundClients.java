@@ -7,6 +7,8 @@ import io.temporal.client.WorkflowClient;
 import io.temporal.client.WorkflowClientOptions;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
@@ -15,42 +17,49 @@ import org.springframework.util.ClassUtils;
 /** Creates the {@link RefundClient} that the properties describe. */
 final class RefundClients {
 
-    private static final String TEMPORAL_CLIENT = "dev.refundfence.workflow.contract.TemporalRefundClient";
+    private static final String WORKFLOW_CLIENT = "io.temporal.client.WorkflowClient";
+    private static final String NO_WORKFLOW_CLIENT = "refund-fence.transport=temporal needs a WorkflowClient bean."
+            + " Add io.temporal:temporal-spring-boot-starter and set spring.temporal.connection.target,"
+            + " or set refund-fence.transport=http";
 
     private RefundClients() {}
 
-    /** Throws {@link IllegalStateException}, with the property and the fix, if a property is missing or malformed. */
+    /** Throws {@link InvalidSettingsException}, with the properties and the fix, if any is missing or malformed. */
     static RefundClient create(RefundFenceProperties settings, ApplicationContext application) {
-        String url = require(
-                settings.url(), "refund-fence.url", "the HTTP address of Refund Fence, which both transports need");
-        String caller = require(settings.caller(), "refund-fence.caller", "this application's name at Refund Fence");
-        String secret = require(settings.secret(), "refund-fence.secret", "this application's signing secret");
+        List<String> missing = new ArrayList<>();
+        String url = require(settings.url(), "refund-fence.url", "the HTTP address of Refund Fence", missing);
+        String caller =
+                require(settings.caller(), "refund-fence.caller", "this application's name at Refund Fence", missing);
+        String secret = require(settings.secret(), "refund-fence.secret", "this application's signing secret", missing);
+        if (!missing.isEmpty()) {
+            throw new InvalidSettingsException(String.join("\n", missing));
+        }
         try {
             URI address = URI.create(url);
             HttpClient http = HttpClient.newHttpClient();
             if (settings.transport() == RefundFenceProperties.Transport.HTTP) {
                 return new HttpRefundClient(address, caller, secret, settings.timeout(), http);
             }
-            if (!ClassUtils.isPresent(TEMPORAL_CLIENT, application.getClassLoader())) {
-                throw new IllegalStateException("refund-fence.transport=temporal needs the dependency"
-                        + " dev.refundfence:refund-fence-workflows. Add it, or set refund-fence.transport=http");
+            if (!ClassUtils.isPresent(WORKFLOW_CLIENT, application.getClassLoader())) {
+                throw new InvalidSettingsException(NO_WORKFLOW_CLIENT);
             }
             return ThroughTemporal.create(settings, application, address, caller, secret, http);
         } catch (IllegalArgumentException malformed) {
-            throw new IllegalStateException(
+            throw new InvalidSettingsException(
                     "Check refund-fence.url, refund-fence.caller and refund-fence.secret: " + malformed.getMessage(),
                     malformed);
         }
     }
 
-    private static String require(@Nullable String value, String property, String meaning) {
+    /** Returns the value. If it is not set, adds a sentence to {@code missing}, so that one failed start names all such properties. */
+    private static String require(@Nullable String value, String property, String meaning, List<String> missing) {
         if (value == null || value.isBlank()) {
-            throw new IllegalStateException("Set " + property + " to " + meaning);
+            missing.add("Set " + property + " to " + meaning + ".");
+            return "";
         }
         // Spring Boot binds a placeholder as text if it cannot resolve it.
         if (value.matches("\\$\\{[\\w.-]+}")) {
-            throw new IllegalStateException(
-                    property + " refers to " + value + ", which is not set. Set it to " + meaning);
+            missing.add(property + " refers to " + value + ", which is not set. Set it to " + meaning + ".");
         }
         return value;
     }
@@ -68,9 +77,7 @@ final class RefundClients {
             WorkflowClient own =
                     application.getBeanProvider(WorkflowClient.class).getIfAvailable();
             if (own == null) {
-                throw new IllegalStateException("refund-fence.transport=temporal needs a WorkflowClient bean."
-                        + " Add io.temporal:temporal-spring-boot-starter and set spring.temporal.connection.target,"
-                        + " or set refund-fence.transport=http");
+                throw new InvalidSettingsException(NO_WORKFLOW_CLIENT);
             }
             WorkflowClientOptions options = WorkflowClientOptions.newBuilder(own.getOptions())
                     .setNamespace(Objects.requireNonNullElse(

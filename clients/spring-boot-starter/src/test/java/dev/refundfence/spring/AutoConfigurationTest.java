@@ -10,28 +10,29 @@ import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.testkit.FakeRefundClient;
 import dev.refundfence.core.Money;
-import dev.refundfence.services.Folders;
-import dev.refundfence.workflow.contract.TemporalRefundClient;
 import io.grpc.Status;
 import io.temporal.client.WorkflowClient;
 import io.temporal.serviceclient.WorkflowServiceStubs;
 import io.temporal.serviceclient.WorkflowServiceStubsOptions;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.actuate.endpoint.StatusAggregator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** The starter behaves like other starters. */
@@ -106,14 +107,29 @@ class AutoConfigurationTest {
     }
 
     @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void failed_startup_lists_every_missing_setting(CapturedOutput output) {
+        var application = new SpringApplicationBuilder(OutboxSuite.Shop.class).web(WebApplicationType.NONE);
+
+        assertThatThrownBy(application::run).hasRootCauseInstanceOf(InvalidSettingsException.class);
+        assertThat(output.getAll())
+                .containsSubsequence(
+                        "APPLICATION FAILED TO START",
+                        "Set refund-fence.url",
+                        "Set refund-fence.caller",
+                        "Set refund-fence.secret",
+                        "@AutoConfigureFakeRefundClient");
+    }
+
+    @Test
     void temporal_transport_names_what_it_lacks() {
         ApplicationContextRunner temporal = configured().withPropertyValues("refund-fence.transport=temporal");
 
         temporal.run(context -> assertThat(context)
                 .getFailure()
                 .hasMessageContainingAll("WorkflowClient bean", "spring.temporal.connection.target"));
-        temporal.withClassLoader(new FilteredClassLoader(TemporalRefundClient.class))
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("refund-fence-workflows"));
+        temporal.withClassLoader(new FilteredClassLoader(WorkflowClient.class))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("temporal-spring-boot-starter"));
     }
 
     @Test
@@ -145,13 +161,5 @@ class AutoConfigurationTest {
         assertThat(Path.of("target/classes/META-INF/spring-configuration-metadata.json"))
                 .content()
                 .contains("\"refund-fence.enabled\"", "\"refund-fence.outbox.retention\"", "Whether the starter is on");
-    }
-
-    @Test
-    void the_guide_shows_a_shop_test_that_runs() throws IOException {
-        String guide = Files.readString(Folders.home().resolve("docs/how-to/spring-boot.md"));
-        String test = Files.readString(Path.of("src/test/java/com/example/shop/ReturnsTest.java"));
-
-        assertThat(guide).contains(test.substring(test.indexOf("@SpringBootTest")));
     }
 }

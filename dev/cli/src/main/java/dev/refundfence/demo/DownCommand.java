@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "down",
         mixinStandardHelpOptions = true,
-        description = "Stops the stack that `up` started. Its data are kept.")
+        description = "Stops the stack that `up` started. Its data, secrets and ports are kept.")
 final class DownCommand implements Callable<Integer> {
     @Override
     public Integer call() {

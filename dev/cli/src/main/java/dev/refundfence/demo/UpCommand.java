@@ -29,13 +29,13 @@ import picocli.CommandLine.Option;
         description =
                 "Starts database, Temporal with UI, ledger and application on this machine, and leaves them running.",
         footer = {
-            "Everything is kept in .cache/stack. Calling it again prints the addresses.",
+            "Data, secrets and ports are kept in .cache/stack for the next start. Calling it again prints the addresses.",
             "It ignores the variables that configure a real installation. To give the application a setting, put TEST_",
             "before its name, as in TEST_REFUNDS_LEASE.",
             "With --provider it takes that provider's variables, and refuses those of a live account:",
             "  REFUNDS_PROVIDERS_STRIPE_API_KEY=sk_test_... ./refunds up --provider stripe --payment pi_...",
-            "A port that is taken: set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
-            "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT."
+            "To change a port, set STACK_APPLICATION_PORT, STACK_LEDGER_PORT, STACK_TEMPORAL_PORT,",
+            "STACK_TEMPORAL_UI_PORT or STACK_DATABASE_PORT once. 0 takes a free port."
         })
 final class UpCommand implements Callable<Integer> {
     @Option(names = "--foreground", description = "Stay in this terminal; Ctrl-C stops everything.")
@@ -116,7 +116,7 @@ final class UpCommand implements Callable<Integer> {
         }
         try (Stack stack = Stack.start(
                 progress, allInterfaces ? plan.with("SERVER_ADDRESS", "0.0.0.0") : plan, DatabaseStartup::migrate)) {
-            LoginFile.saveCallerScript(LocalStack.folder(), stack);
+            LoginFile.saveCallerFiles(LocalStack.folder(), stack);
             printAddresses(stack.addresses(), System.out);
             request.lines().forEach(progress::say);
             StackState.ofThisProcess(stack.addresses()).save(LocalStack.folder());
@@ -129,8 +129,9 @@ final class UpCommand implements Callable<Integer> {
         progress.say("a caller needs REFUND_FENCE_URL, _CALLER, and _SECRET or _BEARER_KEY. This loads them,"
                 + " TEMPORAL_ADDRESS and the operator's DESK_PASSWORD: . "
                 + LoginFile.callerScript(LocalStack.folder()));
-        progress.say("all logins are in " + LoginFile.path(LocalStack.folder())
-                + "; each start of the stack makes new ones");
+        progress.say("in Spring Boot, add this to application.properties: spring.config.import=optional:file:"
+                + LoginFile.starterSettings(LocalStack.folder()));
+        progress.say("all logins are in " + LoginFile.path(LocalStack.folder()));
         if (stack.addresses().containsKey("ledger")) {
             progress.say(
                     "./refunds test-payment order-1001 makes a payment to refund; docs/tutorial/first-refund.md goes on from there");

@@ -36,11 +36,17 @@ class CommandsPageTest {
             | command | what it does |
             |---|---|
             %s
+            | [`install`](#install) | Installs or deploys the Java client libraries. |
             | [`test`](#test) | Runs the tests. |
             | `build` | Builds what has changed, and nothing else. |
             | `mvn ARGUMENT...` | Runs Maven on the JDK that the launcher found. |
 
             %s
+            ## install
+
+            ```text
+            %s```
+
             ## test
 
             ```text
@@ -57,7 +63,8 @@ class CommandsPageTest {
                 REWRITE,
                 commands.stream().map(CommandsPageTest::row).collect(Collectors.joining("\n")),
                 commands.stream().map(CommandsPageTest::section).collect(Collectors.joining("\n")),
-                helpOfTest());
+                launcherHelp("install"),
+                launcherHelp("test"));
         Path page = home.resolve("docs/reference/commands.md");
         if (Boolean.getBoolean("refunds.rewrite-docs")) {
             Files.writeString(page, text);
@@ -96,8 +103,8 @@ class CommandsPageTest {
         return command.getCommandSpec().qualifiedName().replaceFirst("^refunds ", "");
     }
 
-    private String helpOfTest() throws IOException {
-        Process launcher = new ProcessBuilder("sh", home.resolve("refunds").toString(), "test", "--help")
+    private String launcherHelp(String command) throws IOException {
+        Process launcher = new ProcessBuilder("sh", home.resolve("refunds").toString(), command, "--help")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         return new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

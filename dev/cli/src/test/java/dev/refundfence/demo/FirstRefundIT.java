@@ -65,6 +65,20 @@ class FirstRefundIT {
     }
 
     @Test
+    void address_and_secrets_still_work_after_down_and_up() throws Exception {
+        String before = project.run("cat .cache/stack/caller.env .cache/stack/starter.properties");
+
+        project.runAsCaller("""
+                ./refunds down
+                ./refunds up
+                curl -fs -H "Authorization: Bearer $REFUND_FENCE_BEARER_KEY" $REFUND_FENCE_URL/v1/refunds/return-1
+                """);
+
+        assertThat(project.run("cat .cache/stack/caller.env .cache/stack/starter.properties"))
+                .isEqualTo(before);
+    }
+
+    @Test
     void each_other_fate_comes_true() throws Exception {
         assertThat(project.runAsCaller("""
                         for pair in declined:failed comes_back:returned review:manual_review; do

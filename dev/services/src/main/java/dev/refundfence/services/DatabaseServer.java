@@ -75,8 +75,13 @@ public final class DatabaseServer implements AutoCloseable {
      *
      * @param name small letters, digits and underscores, at most 24
      */
-    public synchronized SchemaAccess createSchema(String name) {
-        return schemas.computeIfAbsent(name, this::createSchemaAndUsers);
+    public SchemaAccess createSchema(String name) {
+        return createSchema(name, Randoms.alphanumeric(24));
+    }
+
+    /** Like {@link #createSchema(String)}, with the migration user's password, which must be letters and digits. */
+    synchronized SchemaAccess createSchema(String name, String migrationPassword) {
+        return schemas.computeIfAbsent(name, schema -> createSchemaAndUsers(schema, migrationPassword));
     }
 
     public SchemaAccess freshSchema() {
@@ -129,17 +134,13 @@ public final class DatabaseServer implements AutoCloseable {
         return address.connect();
     }
 
-    private SchemaAccess createSchemaAndUsers(String schema) {
+    private SchemaAccess createSchemaAndUsers(String schema, String migrationPassword) {
         if (!SCHEMA_NAME.matcher(schema).matches()) {
             throw new IllegalArgumentException(
                     "a schema's name has small letters, digits and underscores, 24 at most: " + schema);
         }
         SchemaAccess access = new SchemaAccess(
-                address.url(schema),
-                schema + "_migrate",
-                Randoms.alphanumeric(24),
-                schema + "_app",
-                Randoms.alphanumeric(24));
+                address.url(schema), schema + "_migrate", migrationPassword, schema + "_app", Randoms.alphanumeric(24));
         executeAsAdministrator(
                 // A binary collation by default, so that refunds' idempotency keys are case-sensitive in every column.
                 "CREATE DATABASE IF NOT EXISTS " + schema + " CHARACTER SET utf8mb4 COLLATE utf8mb4_bin",

@@ -52,7 +52,7 @@ public final class DetachedStack {
             if (!alive) {
                 AtExit.remove(stop);
                 throw new ServiceMissingException("the stack did not come up; its output is in " + log
-                        + ". To discard its data and start again, delete " + folder);
+                        + ". If its data is damaged, you can start afresh by deleting " + folder);
             }
             Processes.sleepBetweenPolls();
         }

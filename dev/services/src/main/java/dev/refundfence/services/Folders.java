@@ -122,6 +122,10 @@ public final class Folders {
         }
     }
 
+    static Properties readPropertiesIfPresent(Path file) {
+        return Files.exists(file) ? readProperties(file) : new Properties();
+    }
+
     static Properties readProperties(Path file) {
         try (Reader reader = Files.newBufferedReader(file)) {
             Properties properties = new Properties();

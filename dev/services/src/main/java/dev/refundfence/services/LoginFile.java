@@ -17,6 +17,12 @@ import java.util.stream.Stream;
  * LocalStack} reads it too, to log in to the stack.
  */
 public final class LoginFile {
+    static final String CALLER_SECRET = "caller." + StackCaller.NAME;
+    static final String BEARER_KEY = "bearer-key." + StackCaller.NAME;
+    static final String OPERATOR_PREFIX = "operator.";
+    static final String LEDGER_SECRET = "ledger.secret";
+    static final String SHOP_DATABASE_PASSWORD = "shop-database.password";
+
     private LoginFile() {}
 
     public static Path path(Path folder) {
@@ -25,10 +31,12 @@ public final class LoginFile {
 
     static void save(Path folder, StackSettings settings) {
         Properties logins = new Properties();
-        logins.setProperty("caller." + settings.caller.caller(), settings.caller.secret());
+        logins.setProperty(CALLER_SECRET, settings.caller.secret());
+        logins.setProperty(BEARER_KEY, settings.caller.bearerKey());
+        logins.setProperty(SHOP_DATABASE_PASSWORD, settings.shopDatabasePassword);
         Stream.of(settings.operators.first(), settings.operators.second())
-                .forEach(operator -> logins.setProperty("operator." + operator.name(), operator.secret()));
-        logins.setProperty("ledger.secret", settings.ledgerSecret);
+                .forEach(operator -> logins.setProperty(OPERATOR_PREFIX + operator.name(), operator.secret()));
+        logins.setProperty(LEDGER_SECRET, settings.ledgerSecret);
         logins.setProperty("database.url", settings.applicationSchema.url());
         logins.setProperty("database.user", settings.applicationSchema.user());
         logins.setProperty("database.password", settings.applicationSchema.password());
@@ -42,12 +50,12 @@ public final class LoginFile {
 
     /** The secret with which the example shop, the stack's only client, signs its requests to the refund application. */
     public static String callerSecret(Path folder) {
-        return Folders.readProperties(path(folder)).getProperty("caller." + StackCaller.NAME, "");
+        return Folders.readProperties(path(folder)).getProperty(CALLER_SECRET, "");
     }
 
     /** The secret that signs requests to the ledger (the stack's payment provider) under the client name {@code refunds}. */
     public static String ledgerSecret(Path folder) {
-        return Folders.readProperties(path(folder)).getProperty("ledger.secret", "");
+        return Folders.readProperties(path(folder)).getProperty(LEDGER_SECRET, "");
     }
 
     /** The path of a shell script that exports the address and secrets with which a client program can request refunds from this stack. */
@@ -55,8 +63,20 @@ public final class LoginFile {
         return folder.resolve("caller.env");
     }
 
-    /** Writes the script {@link #callerScript}. It also creates a schema for the example shop, and exports its login. */
-    public static void saveCallerScript(Path folder, Stack stack) {
+    /** The path of a file with the Spring Boot starter's settings for this stack, for {@code spring.config.import}. */
+    public static Path starterSettings(Path folder) {
+        return folder.resolve("starter.properties");
+    }
+
+    /** Writes {@link #starterSettings} and {@link #callerScript}. It also creates a schema for the example shop, and exports its login. */
+    public static void saveCallerFiles(Path folder, Stack stack) {
+        Folders.write(
+                recreateOwnerOnly(starterSettings(folder)),
+                "refund-fence.url=%s\nrefund-fence.caller=%s\nrefund-fence.secret=%s\n"
+                        .formatted(
+                                stack.applicationUrl(),
+                                stack.caller().caller(),
+                                stack.caller().secret()));
         Map<String, String> variables = new TreeMap<>(Map.of(
                 "REFUND_FENCE_URL", stack.applicationUrl(),
                 "REFUND_FENCE_CALLER", stack.caller().caller(),
@@ -65,7 +85,7 @@ public final class LoginFile {
                 "TEMPORAL_ADDRESS", stack.temporal().address(),
                 "TEMPORAL_NAMESPACE", stack.temporal().namespace(),
                 "DESK_PASSWORD", stack.operators().first().secret()));
-        SchemaAccess shop = stack.database().createSchema("shop");
+        SchemaAccess shop = stack.createShopSchema();
         variables.putAll(Map.of(
                 "SHOP_DB_URL",
                 shop.url(),

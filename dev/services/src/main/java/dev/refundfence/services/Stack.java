@@ -12,6 +12,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,6 +71,7 @@ public final class Stack implements AutoCloseable {
         try {
             Stack stack = startDatabaseAndTemporal(progress, plan, stopActions);
             LoginFile.save(plan.folder(), stack.settings);
+            StackPort.save(plan.ports(), plan.folder());
             stack.ledger.ifPresent(ledger -> {
                 stopActions.push(ledger::stop);
                 ledger.launch();
@@ -125,14 +128,18 @@ public final class Stack implements AutoCloseable {
     }
 
     private static void requireFreePorts(StackPlan plan) {
-        for (StackPort name : StackPort.values()) {
-            int port = plan.port(name);
-            if (plan.uses(name) && Ports.isBusy(port)) {
-                throw new ServiceMissingException("port " + port
-                        + " is taken by another program, and the stack wants it for "
-                        + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ". Stop that program, or set "
-                        + name.variable() + " to another port (0 takes a free one).");
-            }
+        List<StackPort> taken = Stream.of(StackPort.values())
+                .filter(name -> plan.uses(name) && Ports.isBusy(plan.port(name)))
+                .toList();
+        if (!taken.isEmpty()) {
+            String ports = taken.stream()
+                    .map(name -> "port " + plan.port(name) + " ("
+                            + name.name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")")
+                    .collect(Collectors.joining(", "));
+            String variables =
+                    taken.stream().map(name -> name.variable() + "=0").collect(Collectors.joining(" "));
+            throw new ServiceMissingException("another program is using " + ports
+                    + ". Stop that program, or move the stack to free ports with: " + variables + " ./refunds up");
         }
     }
 
@@ -183,6 +190,11 @@ public final class Stack implements AutoCloseable {
     /** The secret with which the refund application signs its requests to the ledger, under the client name {@code refunds}. */
     public String ledgerSecret() {
         return settings.ledgerSecret;
+    }
+
+    /** Creates a schema for the caller's own tables. Its migration user keeps its password from one start to the next. */
+    SchemaAccess createShopSchema() {
+        return database.createSchema("shop", settings.shopDatabasePassword);
     }
 
     /** The logins for the operators' web pages and HTTP API. */

@@ -4,10 +4,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.Properties;
 
 /**
  * The only client service that may request refunds from a local stack. Commands such as {@code ./refunds submit} sign their
- * requests as this caller. Each start of the stack generates new secrets.
+ * requests as this caller.
  *
  * @param caller the caller's name; without a dash, because it becomes part of an environment variable's name
  * @param secret its signing secret
@@ -20,8 +21,12 @@ public record StackCaller(String caller, String secret, String bearerKey) {
     // A signing secret needs at least 32 bytes.
     private static final int SECRET_LENGTH = 64;
 
-    static StackCaller generate() {
-        return new StackCaller(NAME, Randoms.alphanumeric(SECRET_LENGTH), Randoms.alphanumeric(SECRET_LENGTH));
+    /** Takes the secrets from the {@link LoginFile} of an earlier start, and generates those that it lacks. */
+    static StackCaller restoreOrGenerate(Properties logins) {
+        return new StackCaller(
+                NAME,
+                logins.getProperty(LoginFile.CALLER_SECRET, Randoms.alphanumeric(SECRET_LENGTH)),
+                logins.getProperty(LoginFile.BEARER_KEY, Randoms.alphanumeric(SECRET_LENGTH)));
     }
 
     String bearerKeyHash() {

@@ -3,10 +3,10 @@ package dev.refundfence.services;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 
 /**
- * The operator accounts of a local stack. There are two, because one operator's decision on a refund must be approved by another. Each
- * start of the stack generates new secrets.
+ * The operator accounts of a local stack. There are two, because one operator's decision on a refund must be approved by another.
  */
 public record StackOperators(Operator first, Operator second) {
 
@@ -22,10 +22,14 @@ public record StackOperators(Operator first, Operator second) {
         }
     }
 
-    static StackOperators generate() {
-        return new StackOperators(
-                new Operator("operator", Randoms.alphanumeric(SECRET_LENGTH)),
-                new Operator("second-operator", Randoms.alphanumeric(SECRET_LENGTH)));
+    /** Takes the passwords from the {@link LoginFile} of an earlier start, and generates those that it lacks. */
+    static StackOperators restoreOrGenerate(Properties logins) {
+        return new StackOperators(operator("operator", logins), operator("second-operator", logins));
+    }
+
+    private static Operator operator(String name, Properties logins) {
+        return new Operator(
+                name, logins.getProperty(LoginFile.OPERATOR_PREFIX + name, Randoms.alphanumeric(SECRET_LENGTH)));
     }
 
     /** The environment variables that configure both operators in the application, with a new key for their browser sessions. */

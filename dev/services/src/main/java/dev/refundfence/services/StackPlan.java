@@ -47,13 +47,13 @@ public record StackPlan(
     }
 
     /**
-     * The plan of {@code ./refunds up}: default ports, and data that survives a restart. Environment variables may override the ports. Any
+     * The plan of {@code ./refunds up}: ports and data that survive a restart. Environment variables may override the ports. Any
      * with the prefix {@code TEST_}, such as {@code TEST_REFUNDS_LEASE}, become settings of the application.
      */
     public static StackPlan persistent(Path folder) {
         return new StackPlan(
                         folder,
-                        StackPort.fromEnvironment(System.getenv()),
+                        StackPort.choose(System.getenv(), folder),
                         TemporalOptions.Storage.FILE_WITH_UI,
                         Map.of())
                 .with(ProductionVariables.testSettingsIn(System.getenv()));

@@ -6,28 +6,31 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.stream.Stream;
 
 /**
  * The secrets and environment variables that connect a local stack's services: database, Temporal, the ledger (this project's own payment
- * provider) and the refund application. docker-compose.yml sets the same variables. Each start generates new secrets, which works because
- * every service that must know them is started with them.
+ * provider) and the refund application. docker-compose.yml sets the same variables. The secrets that a user may have copied are kept from
+ * one start to the next. The others are generated at each start.
  */
 final class StackSettings {
 
     // A signing secret needs at least 32 bytes.
     private static final int SIGNING_SECRET_LENGTH = 64;
     private static final int WEBHOOK_SECRET_LENGTH = 48;
+    private static final int PASSWORD_LENGTH = 24;
     private static final Map<String, String> LISTEN_ON_LOOPBACK =
             Map.of("SERVER_ADDRESS", "127.0.0.1", "MANAGEMENT_SERVER_ADDRESS", "127.0.0.1");
 
     final SchemaAccess applicationSchema;
     final SchemaAccess ledgerSchema;
-    final StackCaller caller = StackCaller.generate();
-    final StackOperators operators = StackOperators.generate();
+    final StackCaller caller;
+    final StackOperators operators;
+    final String shopDatabasePassword;
 
     /** The secret with which the application signs its requests to the ledger. */
-    final String ledgerSecret = Randoms.alphanumeric(SIGNING_SECRET_LENGTH);
+    final String ledgerSecret;
 
     private final String webhookSecret = newWebhookSecret();
     private final StackPlan plan;
@@ -36,6 +39,12 @@ final class StackSettings {
         this.plan = plan;
         this.applicationSchema = applicationSchema;
         this.ledgerSchema = ledgerSchema;
+        Properties logins = Folders.readPropertiesIfPresent(LoginFile.path(plan.folder()));
+        caller = StackCaller.restoreOrGenerate(logins);
+        operators = StackOperators.restoreOrGenerate(logins);
+        shopDatabasePassword =
+                logins.getProperty(LoginFile.SHOP_DATABASE_PASSWORD, Randoms.alphanumeric(PASSWORD_LENGTH));
+        ledgerSecret = logins.getProperty(LoginFile.LEDGER_SECRET, Randoms.alphanumeric(SIGNING_SECRET_LENGTH));
     }
 
     private static String newWebhookSecret() {

@@ -85,7 +85,7 @@ class ComposeTest {
         StackSettings settings = new StackSettings(plan, SCHEMA, SCHEMA);
         Set<String> application =
                 new TreeSet<>(settings.connectionVariables("t").keySet());
-        application.addAll(StackOperators.generate().variables().keySet());
+        application.addAll(settings.operators.variables().keySet());
         application.addAll(StackPlan.persistent(Path.of("f")).settings().keySet());
         application.addAll(
                 List.of("REFUNDS_CALLERS_SHOP_BEARERKEYHASHES_0", "REFUNDS_DESK_URL", "REFUNDS_DESK_TEMPORAL_UI"));

@@ -90,10 +90,46 @@ class StackTest {
 
     @Test
     void port_setting_that_is_no_port_is_refused_by_name() {
-        assertThatThrownBy(() -> StackPort.fromEnvironment(Map.of("STACK_TEMPORAL_PORT", "70000")))
+        assertThatThrownBy(() -> StackPort.choose(Map.of("STACK_TEMPORAL_PORT", "70000"), home))
                 .hasMessageContaining("STACK_TEMPORAL_PORT")
                 .hasMessageContaining("70000");
-        assertThat(StackPort.fromEnvironment(Map.of())).containsEntry(StackPort.APPLICATION, 8080);
+        assertThat(StackPort.choose(Map.of(), home)).containsEntry(StackPort.APPLICATION, 8080);
+    }
+
+    @Test
+    void next_start_keeps_the_ports_unless_told_otherwise() {
+        Map<StackPort, Integer> first = StackPort.choose(Map.of("STACK_LEDGER_PORT", "0"), home);
+        StackPort.save(first, home);
+
+        assertThat(StackPort.choose(Map.of(), home)).isEqualTo(first);
+        assertThat(StackPort.choose(Map.of("STACK_LEDGER_PORT", "0"), home)).isEqualTo(first);
+        assertThat(StackPort.choose(Map.of("STACK_LEDGER_PORT", "9000"), home)).containsEntry(StackPort.LEDGER, 9000);
+    }
+
+    @Test
+    void saved_port_that_is_taken_changes_only_on_request() throws IOException {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            StackPort.save(Map.of(StackPort.LEDGER, taken.getLocalPort()), home);
+
+            assertThat(StackPort.choose(Map.of(), home)).containsEntry(StackPort.LEDGER, taken.getLocalPort());
+            assertThat(StackPort.choose(Map.of("STACK_LEDGER_PORT", "0"), home).get(StackPort.LEDGER))
+                    .isNotIn(0, taken.getLocalPort());
+        }
+    }
+
+    @Test
+    void next_start_keeps_the_secrets() {
+        var schema = new SchemaAccess("url", "owner", "owner-password", "user", "password");
+        StackSettings first = new StackSettings(StackPlan.temporary(home), schema, schema);
+        LoginFile.save(home, first);
+
+        StackSettings next = new StackSettings(StackPlan.temporary(home), schema, schema);
+        StackSettings other = new StackSettings(StackPlan.temporary(home.resolve("other")), schema, schema);
+
+        assertThat(next.caller).isEqualTo(first.caller).isNotEqualTo(other.caller);
+        assertThat(next.operators).isEqualTo(first.operators).isNotEqualTo(other.operators);
+        assertThat(next.shopDatabasePassword).isEqualTo(first.shopDatabasePassword);
+        assertThat(next.ledgerSecret).isEqualTo(first.ledgerSecret);
     }
 
     private Process owner() throws IOException {

@@ -58,12 +58,36 @@ public final class FakeRefundClient implements RefundClient {
     private final Map<String, Acceptance> storedRefusals = new HashMap<>();
     private final Map<String, Outcome> plannedOutcomes = new HashMap<>();
     private final List<String> keysInOrderOfOutcome = new ArrayList<>();
-    private final String cursorPrefix = UUID.randomUUID() + ".";
+    private String cursorPrefix = UUID.randomUUID() + ".";
     private boolean sendsPaused;
     private boolean serviceDown;
     private boolean providerDown;
     private boolean refusesCredentials;
     private boolean losesNextReply;
+
+    /**
+     * Makes this fake like a new one: it forgets its payments, refunds, planned outcomes and faults. An earlier cursor of
+     * {@link #outcomes} then gives a gap.
+     */
+    public synchronized void reset() {
+        payments.clear();
+        storedIdsBySecondId.clear();
+        capturedAtProvider.clear();
+        keysPaidByOtherSystems.clear();
+        keysOfRequestsForAll.clear();
+        keysCancelledInAdvance.clear();
+        disputedPaymentIds.clear();
+        refunds.clear();
+        storedRefusals.clear();
+        plannedOutcomes.clear();
+        keysInOrderOfOutcome.clear();
+        cursorPrefix = UUID.randomUUID() + ".";
+        sendsPaused = false;
+        serviceDown = false;
+        providerDown = false;
+        refusesCredentials = false;
+        losesNextReply = false;
+    }
 
     /** Sets the captured total at the fake provider, so that the payment can be registered without an amount. */
     public synchronized void setCapturedTotal(String providerPaymentId, Money total) {

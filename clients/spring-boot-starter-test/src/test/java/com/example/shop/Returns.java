@@ -2,14 +2,15 @@ package com.example.shop;
 
 import dev.refundfence.client.NewPayment;
 import dev.refundfence.client.NewRefund;
+import dev.refundfence.client.Refund;
 import dev.refundfence.core.Money;
+import dev.refundfence.spring.RefundListener;
 import dev.refundfence.spring.Refunds;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.stereotype.Service;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The shop of docs/how-to/spring-boot.md, in one class. */
-@SpringBootApplication
-class Returns {
+@Service
+class Returns implements RefundListener {
 
     private final Refunds refunds;
 
@@ -21,5 +22,10 @@ class Returns {
     public void takeBack(String returnId) {
         var payment = new NewPayment("order-1001", "ledger", "wallet-order-1001/order-1001", new Money(8_400, "EUR"));
         refunds.request(new NewRefund("return-" + returnId, payment, new Money(3_000, "EUR")));
+    }
+
+    @Override
+    public void onOutcome(Refund refund) {
+        System.out.println(refund.key() + " " + refund.state());
     }
 }

@@ -1,0 +1,70 @@
+package com.example.shop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.refundfence.client.testkit.FakeRefundClient;
+import dev.refundfence.spring.OutboxRelay;
+import dev.refundfence.spring.test.AutoConfigureFakeRefundClient;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** Shares its application context with {@link ReturnsTest}. */
+@SpringBootTest
+@AutoConfigureFakeRefundClient
+class CleanStartTest {
+
+    @Autowired
+    Returns returns;
+
+    @Autowired
+    OutboxRelay relay;
+
+    @Autowired
+    FakeRefundClient fake;
+
+    @Autowired
+    JdbcTemplate database;
+
+    @RepeatedTest(2)
+    void nothing_is_left_of_the_previous_test() {
+        assertThat(database.queryForList("SELECT name FROM refund_outbox")).isEmpty();
+        assertThat(fake)
+                .usingRecursiveComparison()
+                .ignoringFields("cursorPrefix")
+                .isEqualTo(new FakeRefundClient());
+
+        fake.sendToReview("return-2");
+        returns.takeBack("1");
+        returns.takeBack("2");
+        returns.takeBack("too-much");
+        relay.drain();
+        assertThat(fake.paidRefunds()).isNotEmpty();
+        returns.takeBack("unsent");
+        fake.cancel("unknown");
+        fake.dispute("order-1001");
+        fake.pauseSends(true);
+        fake.loseNextReply();
+        fake.setProviderDown(true);
+        fake.setServiceDown(true);
+        fake.refuseCredentials(true);
+    }
+
+    @Test
+    void cursor_from_before_a_reset_gives_a_gap() {
+        String cursor = fake.outcomes(null).nextCursor();
+        assertThat(fake.outcomes(cursor).gap()).isFalse();
+
+        fake.reset();
+
+        assertThat(fake.outcomes(cursor).gap()).isTrue();
+    }
+
+    @Test
+    void relay_has_no_background_threads(@Autowired Environment settings) {
+        assertThat(settings.getProperty("refund-fence.outbox.threads")).isEqualTo("0");
+    }
+}
