@@ -192,6 +192,8 @@ CREATE TABLE refund_transitions (
     reason        VARCHAR(500) NULL,
     -- Null unless to_state is manual_review.
     review_reason VARCHAR(32)  NULL,
+    -- What was left of the payment. Null unless this row rejects a request as exceeds_refundable.
+    refundable_minor BIGINT    NULL,
     at            DATETIME(6)  NOT NULL,
     CONSTRAINT pk_refund_transitions PRIMARY KEY (id)
 ) ENGINE = InnoDB DEFAULT CHARACTER SET utf8mb4 COLLATE utf8mb4_bin;
@@ -266,7 +268,7 @@ CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
--- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.
+-- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search and error messages read it. Append-only.
 CREATE TABLE payment_aliases (
     alias               VARCHAR(255) NOT NULL,
     provider            VARCHAR(32)  NOT NULL,

@@ -87,7 +87,7 @@ class WorkflowRequestsTest {
 
     @Test
     void fields_are_validated_before_the_signature() {
-        RefundRequest invalid = RefundRequest.of("shop", key, payment, 1500, "eur");
+        RefundRequest invalid = RefundRequest.of("shop", key, payment, 1500, "euro");
 
         assertRejected(requiringSignatures.accept(invalid), RefusalCode.BODY_INVALID, "currency");
         assertRejected(requiringSignatures.accept(WRONG_SECRET.sign(invalid)), RefusalCode.BODY_INVALID, "currency");

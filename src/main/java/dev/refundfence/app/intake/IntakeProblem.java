@@ -1,5 +1,6 @@
 package dev.refundfence.app.intake;
 
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
 import dev.refundfence.refund.RefusalCode;
@@ -30,8 +31,8 @@ enum IntakeProblem implements ProblemCode {
      */
     BODY_INVALID(400, "Body invalid"),
     /**
-     * The idempotency key was already used with another payment, seller, amount or currency, or with other fields for the provider. The stored refund is unchanged. Fix the caller: each
-     * decision to refund needs its own key.
+     * The idempotency key was already used with another payment, seller, amount or currency, or with other fields for the provider. Read {@code detail}, which
+     * names the stored refund and its state. A new key requests a second refund.
      */
     OPERATION_KEY_CONFLICT(422, "Operation key used for another refund"),
     /**
@@ -47,7 +48,7 @@ enum IntakeProblem implements ProblemCode {
      */
     PROVIDER_UNKNOWN(422, "Provider unknown"),
     /**
-     * The provider had to be asked about the payment, and has not answered. Nothing was stored. Wait as {@code Retry-After} says, and send
+     * The provider had to be asked about the payment, and has not answered or has rejected our credentials. Nothing was stored. Wait as {@code Retry-After} says, and send
      * the same request again.
      */
     PROVIDER_UNAVAILABLE(503, "Provider unavailable"),
@@ -56,7 +57,7 @@ enum IntakeProblem implements ProblemCode {
      * was stored. Fix the entry that {@code detail} names, and ask for no refund of this payment until then.
      */
     HISTORY_INVALID(422, "Earlier refunds invalid"),
-    /** The currency is not an upper-case ISO 4217 code that a country uses today. Fix it. */
+    /** The currency is not an ISO 4217 code, is not money, or was withdrawn before 2019. Use the currency that the provider shows for the payment. */
     CURRENCY_INVALID(422, "Currency invalid"),
     /**
      * The amount is not positive, is too large, or cannot be expressed at the provider. Fix it, and use the same key.
@@ -68,8 +69,8 @@ enum IntakeProblem implements ProblemCode {
      */
     BALANCE_CHANGED(422, "Balance differs from the one that was seen"),
     /**
-     * The amount is more than is left of the payment. Every repeat with this idempotency key is refused too. Read the payment's
-     * {@code refundable_minor}, and ask with a new key.
+     * The amount is more than is left of the payment. The error's {@code refundable_minor} says how much was left. Request a smaller amount with
+     * a new key, because every repeat with this key gets the same error.
      */
     EXCEEDS_REFUNDABLE(422, "More than what is left of the payment"),
     /**
@@ -115,6 +116,15 @@ enum IntakeProblem implements ProblemCode {
     static ProblemException of(RefusalCode code, String message) {
         return new ProblemException(
                 valueOf(code.name()), message, code == RefusalCode.PROVIDER_UNAVAILABLE ? Duration.ofSeconds(1) : null);
+    }
+
+    /** As above, with the field {@code refundable_minor} if the rejection has it. */
+    static ProblemException of(AcceptAnswer.Refused refused) {
+        ProblemException problem = of(refused.code(), refused.message());
+        if (refused.refundableMinor() != null) {
+            problem.getBody().setProperty("refundable_minor", refused.refundableMinor());
+        }
+        return problem;
     }
 
     @Override

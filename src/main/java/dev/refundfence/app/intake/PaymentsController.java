@@ -73,7 +73,7 @@ class PaymentsController {
      *     for a payment on your own account.
      * @param capturedMinor All that was captured so far. If our documentation of the provider allows it, omit this and the currency, and we
      *     ask the provider.
-     * @param currency The ISO 4217 code, in upper case.
+     * @param currency The ISO 4217 code, in upper or lower case.
      * @param earlierRefunds All its refunds that were not made through this service, at most 500 (see docs/how-to/change-over.md).
      */
     @Schema(example = """
@@ -224,7 +224,7 @@ class PaymentsController {
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentResponse show(Principal sender, @PathVariable String paymentId) {
         Caller caller = new Caller(sender.getName());
-        StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(paymentId));
+        StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(caller, paymentId));
         String storedId = stored.payment().paymentId();
         List<RefundResponse> newest =
                 refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
@@ -249,6 +249,15 @@ class PaymentsController {
             throw notFound(paymentId);
         }
         return paymentId;
+    }
+
+    private ProblemException notFound(Caller caller, String paymentId) {
+        String ownId = payments.findOwnId(caller, paymentId);
+        return ownId == null
+                ? notFound(paymentId)
+                : new ProblemException(
+                        RequestProblem.NOT_FOUND,
+                        paymentId + " is the provider's id of your payment " + ownId + "; put " + ownId + " in the path");
     }
 
     private static ProblemException notFound(String paymentId) {

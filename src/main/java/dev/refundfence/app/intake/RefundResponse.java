@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param reviewReason Why it went to manual review, in which an operator decides.
  * @param failureCode Why this request paid nothing. In the state {@code paid_another_way}, it says how the customer got the money:
  *     {@code already_paid}, {@code manual_payout} or {@code dispute_lost}.
+ * @param refundableMinor What was left of the payment when this request was rejected with {@code exceeds_refundable}. Otherwise it is
+ *     absent. The payment shows what is left now.
  * @param providerKey The idempotency key that we give the provider. It changes if a refused refund is sent again and the provider would
  *     answer the old key by replaying the refusal.
  * @param providerRefundId The provider's id of the refund.
@@ -83,6 +85,7 @@ record RefundResponse(
         @Nullable String pendingReason,
         @Nullable String reviewReason,
         @Nullable String failureCode,
+@Nullable Long refundableMinor,
         String providerKey,
         @Nullable String providerRefundId,
         @Nullable String bankReference,
@@ -127,6 +130,7 @@ record RefundResponse(
                 refund.pendingReason(),
                 refund.reviewReason(),
                 refund.failureCode(),
+refund.refundableMinor(),
                 refund.providerKey(),
                 refund.providerRefundId(),
                 refund.bankReference(),
@@ -170,8 +174,7 @@ record RefundResponse(
                 0,
                 refund.reason(),
                 null,
-                null,
-                accepted.providerKey(),
+                null, null, accepted.providerKey(),
                 null,
                 null,
                 null,

@@ -226,9 +226,9 @@ class RefundsController {
         return switch (withNonce == null ? requests.accept(request, Requester.SHOP) : withNonce) {
             case AcceptAnswer.Accepted accepted -> RefundResponse.ofNewlyAccepted(request, accepted);
             case AcceptAnswer.AlreadyAccepted before -> loadResponse(request.key(), true);
-            case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused.code(), refused.message());
+            case AcceptAnswer.Refused refused -> throw IntakeProblem.of(refused);
             case AcceptAnswer.Conflict conflict ->
-                throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                throw new ProblemException(IntakeProblem.OPERATION_KEY_CONFLICT, conflict.message());
         };
     }
 
@@ -274,11 +274,11 @@ class RefundsController {
             case CancelAnswer.CancelledBeforeRequest tombstone -> toCancelResponse(key);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
-                        IntakeProblem.ALREADY_BEGUN, "it was already sent to its provider and cannot be cancelled");
+                        IntakeProblem.ALREADY_BEGUN, "the refund was already sent to " + begun.status().provider() + ", so it cannot be cancelled. Wait for its outcome, and do not request it again");
             case CancelAnswer.Closed closed ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_CLOSED,
-                        "it is " + closed.status().state().word() + ", and stays so");
+                        "the refund has ended in the state " + closed.status().state().word() + ", so it cannot be cancelled");
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
@@ -327,7 +327,7 @@ class RefundsController {
     }
 
     private static ProblemException notFound(String operationKey) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey);
+        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey + ". The path takes your Idempotency-Key; to find a refund by another id, use GET /v1/refunds with payment_id or provider_refund_id");
     }
 
     /**

@@ -59,6 +59,7 @@ public final class RefundRequestService {
      *
      * @param status {@code accepted}, {@code already_accepted}, or {@code refused} with a code and its detail.
      * @param awaitsApproval Whether the refund waits for another operator's approval. False if it is within the limits for acting alone.
+     * @param refundableMinor What was left of the payment. Only the code {@code exceeds_refundable} has it.
      */
     public record RequestResult(
             String caller,
@@ -66,7 +67,7 @@ public final class RefundRequestService {
             String status,
             boolean awaitsApproval,
             @Nullable String code,
-            @Nullable String detail) {}
+            @Nullable String detail, @Nullable Long refundableMinor) {}
 
     /** Requests the refund. It waits for another operator's approval, unless one may act alone. A dry run stores nothing. */
     public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
@@ -98,7 +99,7 @@ public final class RefundRequestService {
                 refund.providerFields());
         return switch (RefundRequestValidator.parse(refundRequest)) {
             case RefundRequestValidator.Refused wrong ->
-                refused(refund, wrong.code().word(), wrong.message());
+                refused(refund, wrong.code().word(), wrong.message(), null);
             case RefundRequestValidator.Parsed(ValidRefundRequest request) ->
                 toRequestResult(
                         refund,
@@ -112,21 +113,21 @@ public final class RefundRequestService {
         return switch (answer) {
             case AcceptAnswer.Accepted now -> accepted(refund, "accepted", now.refund());
             case AcceptAnswer.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
-            case AcceptAnswer.Refused refusal -> refused(refund, refusal.code().word(), refusal.message());
+            case AcceptAnswer.Refused refusal -> refused(refund, refusal.code().word(), refusal.message(), refusal.refundableMinor());
             case AcceptAnswer.Conflict conflict ->
                 refused(
                         refund,
                         "operation_key_conflict",
-                        "operation_key was used for another refund; a new one needs its own");
+                        conflict.message(), null);
         };
     }
 
     private static RequestResult accepted(OperatorRefund refund, String status, RefundStatus stored) {
         boolean awaitsApproval = Reviews.HELD_APPROVAL.equals(stored.waitsFor());
-        return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null);
+        return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null, null);
     }
 
-    private static RequestResult refused(OperatorRefund refund, String code, String detail) {
-        return new RequestResult(refund.caller(), refund.operationKey(), "refused", false, code, detail);
+    private static RequestResult refused(OperatorRefund refund, String code, String detail, @Nullable Long refundableMinor) {
+        return new RequestResult(refund.caller(), refund.operationKey(), "refused", false, code, detail, refundableMinor);
     }
 }

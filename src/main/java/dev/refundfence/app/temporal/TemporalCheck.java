@@ -219,7 +219,7 @@ public class TemporalCheck {
         if (!commands.isEmpty()) {
             throw StartRefusedException.serviceUnusable(
                     namespaceAndAddress() + " lacks search attributes, and we cannot add them: " + describe(refused)
-                            + "\nLet an administrator add them (on Temporal Cloud in the namespace's settings):"
+                            + "\nCheck TEMPORAL_NAMESPACE. If it is right, let an administrator add them (on Temporal Cloud in the namespace's settings):"
                             + commands,
                     refused);
         }

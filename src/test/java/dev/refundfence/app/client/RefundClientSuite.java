@@ -288,16 +288,17 @@ abstract class RefundClientSuite {
         refunds.request(new NewRefund(id, id, euros(70)));
         refunds.await(id, PATIENCE);
         var more = new NewRefund(id + 2, id, euros(31));
-        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
+        Acceptance rejection = refunds.request(more);
+        assertThat(rejection).isInstanceOfSatisfying(Acceptance.Refused.class, refused -> assertThat(refused.refundable()).isEqualTo(euros(30)));
 
         comeBack(id);
 
         assertThat(refunds.status(id).orElseThrow())
                 .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.RETURNED, null);
-        assertThat(refusal(more)).isEqualTo("exceeds_refundable");
-        assertThat(refunds.await(more.key(), PATIENCE))
-                .isEqualTo(new Refund(more, State.FAILED, null, null, "exceeds_refundable", null));
+        assertThat(refunds.request(more)).isEqualTo(rejection);
+assertThat(refunds.await(more.key(), PATIENCE))
+                .isEqualTo(new Refund(more, State.FAILED, null, null, "exceeds_refundable", null, false, euros(30)));
         assertThat(refunds.request(new NewRefund(id + 3, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
     }
 

@@ -210,7 +210,7 @@ class IntakeTest {
             value = {
                 "'ledger'|'nobody'|422 provider_unknown",
                 ":100|:0|422 amount_invalid",
-                "'TWD'|'twd'|422 currency_invalid",
+                "'TWD'|'NTD'|422 currency_invalid",
                 "'TWD'|7|400 body_invalid",
                 "'w/1'|''|400 body_invalid",
                 "'w/1'|'no-slash'|400 body_invalid",

@@ -54,7 +54,7 @@ class MetricNamesTest {
     private static final Pattern SERIES = Pattern.compile("\\brefund_[a-z_]+");
 
     private static final List<MetricEvent> EVERYTHING = List.of(
-            new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a", "b")),
+            new MetricEvent.RefundRequested(new AcceptAnswer.Conflict("a")),
             new MetricEvent.ClaimRequested(new ClaimAnswer(ClaimAnswer.Result.NOT_FOUND, null, null, null)),
             new MetricEvent.ProviderCallRequested(new BeginAnswer.Refused(StopReason.LOOK_UP_FIRST)),
             new MetricEvent.ResultWriteRequested(WriteAnswer.SUPERSEDED),

@@ -124,7 +124,10 @@ public final class SharedStack {
                         .with("LOGGING_LEVEL_ORG_SPRINGDOC", "info")
                         // With one approval limit, every currency needs one. Only that of CHF is ever reached.
                         .with("REFUNDS_APPROVAL_ABOVE_CHF", "5000")
+                        .with("REFUNDS_APPROVAL_ABOVE_ANG", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_BGN", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_EUR", "" + Money.MAX_MINOR)
+                        .with("REFUNDS_APPROVAL_ABOVE_HRK", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_GBP", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_INR", "" + Money.MAX_MINOR)
                         .with("REFUNDS_APPROVAL_ABOVE_ISK", "" + Money.MAX_MINOR)

@@ -124,8 +124,8 @@ class SignedWorkflowIT {
     void bad_field_is_reported_before_the_signature() {
         RefundRequest signed = signer.sign(request);
 
-        assertRejected(withField(request, "currency", "eur"), "body_invalid").hasMessageContaining("currency must be");
-        assertRejected(withField(signed, "currency", "eur"), "body_invalid").hasMessageContaining("currency must be");
+        assertRejected(withField(request, "currency", "euro"), "body_invalid").hasMessageContaining("currency must be");
+        assertRejected(withField(signed, "currency", "euro"), "body_invalid").hasMessageContaining("currency must be");
         assertRejected(withField(signed, "amount", 1_000), "body_invalid")
                 .hasMessageContaining("amount: unknown field");
     }

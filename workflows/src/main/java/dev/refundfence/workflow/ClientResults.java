@@ -32,22 +32,22 @@ final class ClientResults {
                     AcceptResult.REFUSED,
                     isStored(answer) ? RefundState.FAILED.word() : null,
                     refused.code().word(),
-                    withWorkflowFieldNames(refused.message()));
+                    withWorkflowFieldNames(refused.message()), refused.refundableMinor());
         }
-        if (answer instanceof AcceptAnswer.Conflict) {
-            return new AcceptResult(
+        if (answer instanceof AcceptAnswer.Conflict conflict) {
+ return new AcceptResult(
                     AcceptResult.CONFLICT,
                     null,
                     KEY_CONFLICT_CODE,
-                    withWorkflowFieldNames(AcceptAnswer.Conflict.MESSAGE));
+                    withWorkflowFieldNames(conflict.message()), null);
         }
         if (answer instanceof AcceptAnswer.Accepted accepted) {
             return new AcceptResult(
-                    AcceptResult.ACCEPTED, accepted.refund().state().word(), null, null);
+                    AcceptResult.ACCEPTED, accepted.refund().state().word(), null, null, null);
         }
         RefundStatus storedBefore = ((AcceptAnswer.AlreadyAccepted) answer).refund();
         return new AcceptResult(
-                AcceptResult.ALREADY_ACCEPTED, storedBefore.state().word(), null, null);
+                AcceptResult.ALREADY_ACCEPTED, storedBefore.state().word(), null, null, null);
     }
 
     static RefundView toView(RefundStatus status) {
@@ -69,7 +69,7 @@ final class ClientResults {
 
     /** The result of a closed refund. {@code rejection} says why its request was rejected; null if this run saw no rejection. */
     static RefundResult toResult(
-            RefundKey key, RefundStatus refund, @Nullable String rejection, @Nullable String deskUrl) {
+            RefundKey key, RefundStatus refund, @Nullable AcceptResult rejection, @Nullable String deskUrl) {
         boolean isPaid = refund.state() == RefundState.SUCCEEDED;
         Money requested = refund.amount();
         Money moved = Objects.requireNonNullElse(refund.moved(), requested);
@@ -77,7 +77,7 @@ final class ClientResults {
                 refund.state().word(),
                 isPaid
                         ? moved + " was refunded at " + refund.provider()
-                        : Objects.requireNonNullElse(rejection, whyUnpaid(refund)),
+                        : Objects.requireNonNullElse(rejection == null ? null : rejection.message(), whyUnpaid(refund)),
                 key.operationKey().value(),
                 refund.paymentId(),
                 requested.minor(),
@@ -86,6 +86,7 @@ final class ClientResults {
                 isPaid && !moved.currency().equals(requested.currency()) ? moved.currency() : null,
                 refund.providerRefundId(),
                 isPaid ? null : refund.reason(),
+isPaid || rejection == null ? null : rejection.refundableMinor(),
                 deskUrl);
     }
 

@@ -116,7 +116,7 @@ public final class RefundWorkflowImpl implements RefundWorkflow {
     private RefundResult finish(RefundKey key, RefundStatus refund, @Nullable String deskUrl) {
         cancellation.replaceRunIfCancelCameTooLate(key, refund.state());
         display.showClosed(key, refund);
-        return ClientResults.toResult(key, refund, requests.rejectionMessage(), deskUrl);
+        return ClientResults.toResult(key, refund, requests.rejection(), deskUrl);
     }
 
     private void sleepUntilDueOrWoken(RefundKey key, RefundStatus refund, @Nullable String deskUrl) {

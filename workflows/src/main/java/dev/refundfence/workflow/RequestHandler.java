@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestHandler {
     // An update-with-start delivers one request twice, as the input and as the update. Both share one activity.
     private final Map<RefundRequest, Promise<AcceptAnswer>> inProgress = new HashMap<>();
-    private @Nullable String rejectionMessage;
+    private @Nullable AcceptResult rejection;
 
     /** Stores the run's input, unless that only names a stored refund. Throws one of {@link RunFailures} if the request is rejected. */
     RefundKey acceptInput(RefundRequest input) {
@@ -46,7 +46,7 @@ final class RequestHandler {
         if (!ClientResults.isStored(answer)) {
             throw RunFailures.rejection(requireNonNull(result.code()), requireNonNull(result.message()));
         }
-        rejectionMessage = result.message();
+        rejection = answer instanceof AcceptAnswer.Refused ? result : null;
         return requireNonNull(key);
     }
 
@@ -61,8 +61,8 @@ final class RequestHandler {
 
     /** Why the input was stored as a failed refund, for example because it exceeds what is left; otherwise null. */
     @Nullable
-    String rejectionMessage() {
-        return rejectionMessage;
+    AcceptResult rejection() {
+ return rejection;
     }
 
     private AcceptAnswer accept(RefundRequest request) {

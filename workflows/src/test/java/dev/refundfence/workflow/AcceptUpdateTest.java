@@ -29,7 +29,7 @@ class AcceptUpdateTest {
     void responds_before_the_refund_ends() throws IOException {
         activities.store(Statuses.queued());
 
-        assertThat(refund.startWithUpdate(refund.request)).isEqualTo(new AcceptResult("accepted", "ready", null, null));
+        assertThat(refund.startWithUpdate(refund.request)).isEqualTo(new AcceptResult("accepted", "ready", null, null, null));
         assertThat(activities.calls).containsOnlyOnce("accept");
 
         refund.awaitSleep();
@@ -51,7 +51,7 @@ class AcceptUpdateTest {
 
     @Test
     void reports_a_rejection_before_the_run_fails() {
-        AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "eur"));
+        AcceptResult result = refund.startWithUpdate(RefundRequest.of("shop", refund.key, "pay-1", 1250, "euro"));
 
         assertThat(result.answer()).isEqualTo("refused");
         assertThat(result.message()).startsWith("currency");
@@ -61,7 +61,7 @@ class AcceptUpdateTest {
     @Test
     void conflict_leaves_the_run_alone() {
         startQueued();
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("stored", "given"));
+        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
 
         AcceptResult result = update(RefundRequest.of("shop", refund.key, "pay-1", 999, "EUR"));
 

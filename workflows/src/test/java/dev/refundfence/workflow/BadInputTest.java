@@ -101,7 +101,7 @@ class BadInputTest {
 
     @Test
     void conflict_fails_the_run() {
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("stored", "given"));
+        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
         refund.start();
 
         assertFails("operation_key_conflict", "operationKey: it already names a refund");

@@ -45,8 +45,7 @@ class RefundWorkflowTest {
                         "EUR",
                         1250L,
                         null,
-                        "re_1",
-                        null,
+                        "re_1", null, null,
                         FakeActivities.DESK_URL));
         assertThat(activities.calls).containsExactly("accept", "claim", "send", "complete");
         assertThat(refund.events(EVENT_TYPE_ACTIVITY_TASK_SCHEDULED))

@@ -86,7 +86,7 @@ class TemporalRefundClientTest {
 
     @Test
     void reports_a_conflict() {
-        activities.returnOnce("accept", new AcceptAnswer.Conflict("stored", "given"));
+        activities.returnOnce("accept", new AcceptAnswer.Conflict("operation_key: it already names a refund"));
 
         assertThat(client.request(request)).isInstanceOf(Acceptance.Conflict.class);
     }
@@ -164,7 +164,20 @@ class TemporalRefundClientTest {
 
             assertThatThrownBy(() -> impatient.request(request))
                     .isInstanceOf(NoAnswerException.class)
-                    .hasCauseInstanceOf(TimeoutException.class);
+                    .hasCauseInstanceOf(TimeoutException.class).hasMessageContaining("no refund worker answered");
+        }
+    }
+
+    @Test
+    void wrong_address_is_named() {
+        WorkflowServiceStubs nowhere = WorkflowServiceStubs.newServiceStubs(
+                WorkflowServiceStubsOptions.newBuilder().setTarget("127.0.0.1:1").build());
+        try {
+            var lost = new TemporalRefundClient(WorkflowClient.newInstance(nowhere), UNUSED_HTTP_ADDRESS, "shop", SECRET, Duration.ofMillis(300), HttpClient.newHttpClient());
+
+            assertThatThrownBy(() -> lost.request(request)).hasMessageContaining("127.0.0.1:1 is unreachable");
+        } finally {
+            nowhere.shutdownNow();
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.refundfence.client;
 
+import dev.refundfence.core.Money;
+import org.jspecify.annotations.Nullable;
 import java.util.Set;
 
 /** The result of requesting a refund. */
@@ -29,12 +31,19 @@ public sealed interface Acceptance {
      *
      * @param code a stable error code, such as {@code exceeds_refundable} (docs/reference/errors.md)
      * @param message says in English what is wrong and how to fix it
+     * @param refundable what was left of the payment when the key was first rejected; null unless the code is {@code exceeds_refundable}
      */
-    record Refused(String code, String message) implements Acceptance {}
+    record Refused(String code, String message, @Nullable Money refundable) implements Acceptance {
+
+        /** A rejection that names no balance. */
+        public Refused(String code, String message) {
+            this(code, message, null);
+        }
+    }
 
     /**
      * The key was already used for a refund of another payment or amount, or with other fields for the provider, which may have been paid. That is a bug in the caller. Nothing
-     * was stored.
+     * was stored. {@code message} names the stored refund and its state. A new key requests a second refund.
      */
     record Conflict(String message) implements Acceptance {}
 
@@ -48,6 +57,11 @@ public sealed interface Acceptance {
      * caller might request the money again under a new key.
      */
     static Acceptance fromErrorCode(String code, String message) {
+        return fromErrorCode(code, message, null);
+    }
+
+    /** As above, with {@link Refused#refundable}. */
+    static Acceptance fromErrorCode(String code, String message, @Nullable Money refundable) {
         if (code.equals("operation_key_conflict")) {
             return new Conflict(message);
         }
@@ -62,6 +76,6 @@ public sealed interface Acceptance {
                 "amount_invalid",
                 "balance_changed",
                 "exceeds_refundable");
-        return permanent.contains(code) ? new Refused(code, message) : new Deferred(code, message);
+        return permanent.contains(code) ? new Refused(code, message, refundable) : new Deferred(code, message);
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.client;
 
+import dev.refundfence.core.Money;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
@@ -164,7 +165,9 @@ public final class HttpRefundClient implements RefundClient {
         if (reply.isSuccessFor("operation_key", refund.key())) {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
-        return Acceptance.fromErrorCode(reply.requireRefusalCode(), reply.detail());
+        String code = reply.requireRefusalCode();
+        Money refundable = JsonFields.parse(reply.body()).optionalMoney("refundable_minor", refund.amount().currency());
+        return Acceptance.fromErrorCode(code, reply.detail(), refundable);
     }
 
     @Override
@@ -280,8 +283,7 @@ public final class HttpRefundClient implements RefundClient {
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
-            return new Reply(
-                    response.statusCode(),
+            return new Reply(address, response.statusCode(),
                     response.body(),
                     retryAfter.matches("\\d{1,6}") ? Long.parseLong(retryAfter) : 0);
         } finally {
@@ -302,7 +304,7 @@ public final class HttpRefundClient implements RefundClient {
      * An HTTP response. It may come from a proxy, so a status alone proves nothing: only a JSON body with the service's
      * fields counts as an answer.
      */
-    private record Reply(int status, String body, long retryAfterSeconds) {
+    private record Reply(URI address, int status, String body, long retryAfterSeconds) {
 
         boolean isSuccessFor(String idField, String expectedId) {
             return (status == 200 || status == 201) && textFieldOrEmpty(idField).equals(expectedId);
@@ -334,12 +336,12 @@ public final class HttpRefundClient implements RefundClient {
         }
 
         NoAnswerException toNoAnswerException() {
-            return new NoAnswerException(
-                    "HTTP " + status
-                            + (errorCode().isEmpty()
-                                    ? ", not from the refund service"
-                                    : " " + errorCode() + ": " + detail()),
-                    null);
+            String problem = errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail();
+            // A proxy's 5xx usually means an outage, not a wrong address.
+            boolean mayBeWrongAddress = errorCode().isEmpty() ? status < 500 : errorCode().equals("not_found");
+            String advice = ". Check that " + address
+                    + " is the address of Refund Fence, without /v1 (in Spring Boot: refund-fence.url)";
+            return new NoAnswerException("HTTP " + status + problem + (mayBeWrongAddress ? advice : ""), null);
         }
 
         private String textFieldOrEmpty(String name) {

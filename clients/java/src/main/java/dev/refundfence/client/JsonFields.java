@@ -47,6 +47,12 @@ record JsonFields(Map<String, Object> values) {
         throw new IllegalArgumentException(name + " is missing or not an integer");
     }
 
+    /** The field as minor units of this currency; null if it is missing. */
+    @Nullable
+    Money optionalMoney(String name, String currency) {
+        return values.get(name) == null ? null : new Money(integer(name), currency);
+    }
+
     boolean isTrue(String name) {
         return Boolean.TRUE.equals(values.get(name));
     }

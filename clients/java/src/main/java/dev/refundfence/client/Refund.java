@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitReason why the refund is still open, for display only; null if it is closed or no reason is known
  * @param withoutReversal whether operators have decided that the refund takes nothing back from the payment's seller, whatever the
  *     request's provider fields say
+ * @param refundable what was left of the payment when the request was rejected as {@code exceeds_refundable}; otherwise null
  */
 public record Refund(
         NewRefund request,
@@ -27,7 +28,8 @@ public record Refund(
         @Nullable String providerRefundId,
         @Nullable String failureCode,
         @Nullable String waitReason,
-        boolean withoutReversal) {
+        boolean withoutReversal,
+@Nullable Money refundable) {
 
     /** A refund whose reversal, if it has one, was not dropped. */
     public Refund(
@@ -37,7 +39,7 @@ public record Refund(
             @Nullable String providerRefundId,
             @Nullable String failureCode,
             @Nullable String waitReason) {
-        this(request, state, paidAmount, providerRefundId, failureCode, waitReason, false);
+        this(request, state, paidAmount, providerRefundId, failureCode, waitReason, false, null);
     }
 
     /** A refund's state. An outcome can still change later, as from {@code SUCCEEDED} to {@code RETURNED} (docs/how-to/events.md). */
@@ -118,6 +120,7 @@ public record Refund(
                 state.isClosed()
                         ? null
                         : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"),
-                fields.isTrue("without_reversal"));
+                fields.isTrue("without_reversal"),
+fields.optionalMoney("refundable_minor", currency));
     }
 }

@@ -1,5 +1,7 @@
 package dev.refundfence.spring;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.workflow.contract.TemporalRefundClient;
@@ -15,6 +17,7 @@ import org.springframework.util.ClassUtils;
 /** Creates the {@link RefundClient} that the properties describe. */
 final class RefundClients {
 
+    private static final Logger LOG = LoggerFactory.getLogger(RefundClients.class);
     private static final String TEMPORAL_CLIENT = "dev.refundfence.workflow.contract.TemporalRefundClient";
 
     private RefundClients() {}
@@ -77,7 +80,14 @@ final class RefundClients {
                             settings.temporal().namespace(), own.getOptions().getNamespace()))
                     .build();
             WorkflowClient temporal = WorkflowClient.newInstance(own.getWorkflowServiceStubs(), options);
-            return new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
+            var client = new TemporalRefundClient(temporal, address, caller, secret, settings.timeout(), http);
+            // Only logs, in the background, because the application must be able to start before Refund Fence or Temporal.
+            var check = new Thread(
+                    () -> client.checkNamespace().ifPresent(problem -> LOG.error("Refunds cannot be requested: {}", problem)),
+                    "refund-fence-namespace-check");
+            check.setDaemon(true);
+            check.start();
+            return client;
         }
     }
 }

@@ -104,7 +104,7 @@ final class RefundSubmitter implements AutoCloseable {
 
     private static Optional<String> refusalReason(Acceptance answer) {
         return switch (answer) {
-            case Acceptance.Refused(String code, String message) -> Optional.of(code + "\n      " + message);
+            case Acceptance.Refused refused -> Optional.of(refused.code() + "\n      " + refused.message());
             case Acceptance.Deferred(String code, String message) -> Optional.of(code + "\n      " + message);
             case Acceptance.Conflict conflict -> Optional.of(conflict.message());
             case Acceptance.Accepted accepted -> Optional.empty();

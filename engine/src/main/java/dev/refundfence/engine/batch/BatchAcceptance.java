@@ -233,7 +233,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             when batch.getId().equals(own.refund().batchId()) -> {}
             case AcceptAnswer.AlreadyAccepted known -> line.storeKnown(sql);
             case AcceptAnswer.Conflict conflict ->
-                line.storeRefused(sql, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+                line.storeRefused(sql, LineResult.KEY_CONFLICT, conflict.message());
             case AcceptAnswer.Refused refused
             when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;

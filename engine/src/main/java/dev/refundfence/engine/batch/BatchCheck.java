@@ -1,5 +1,6 @@
 package dev.refundfence.engine.batch;
 
+import dev.refundfence.engine.intake.RejectionMessages;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -446,7 +447,7 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             verdict.setAmountMinor(line.amountMinor());
-            CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, AcceptAnswer.Conflict.MESSAGE);
+            CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, RejectionMessages.conflict(stored, request).message());
         }
     }
 

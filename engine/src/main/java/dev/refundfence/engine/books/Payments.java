@@ -1,5 +1,9 @@
 package dev.refundfence.engine.books;
 
+import org.jooq.impl.DSL;
+import org.jooq.Record1;
+import org.jooq.DSLContext;
+import java.util.ArrayList;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 
@@ -88,6 +92,28 @@ public final class Payments implements KnownPayments {
     public Optional<StoredPayment> find(Caller caller, String paymentId) {
         PaymentsRecord row = transactions.read(sql -> PaymentTables.findByEitherId(sql, caller.value(), paymentId));
         return Optional.ofNullable(row).map(StoredPayment::of);
+    }
+
+    /** See {@link #findOwnId(DSLContext, Caller, String)}. */
+    public @Nullable String findOwnId(Caller caller, String providersId) {
+        return transactions.read(sql -> Optional.ofNullable(findOwnId(sql, caller, providersId))).orElse(null);
+    }
+
+    /**
+     * The caller's id of its payment that has this id at the provider, such as order-7 for pi_1 or its charge ch_1. Null unless the caller
+     * has exactly one. Only for error messages.
+     */
+    public static @Nullable String findOwnId(DSLContext sql, Caller caller, String providersId) {
+        List<String> ids = new ArrayList<>(sql.select(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID)
+                .from(PAYMENT_ALIASES)
+                .where(PAYMENT_ALIASES.ALIAS.eq(providersId))
+                .fetch(PAYMENT_ALIASES.PROVIDER_PAYMENT_ID));
+        ids.add(providersId);
+        List<String> found = sql.select(DSL.coalesce(PAYMENTS.SECOND_ID, PAYMENTS.PAYMENT_ID))
+                .from(PAYMENTS.forceIndex("ix_payments_find_by_provider_id"))
+                .where(PAYMENTS.PROVIDER_PAYMENT_ID.in(ids), PAYMENTS.CALLER.eq(caller.value()))
+                .fetch(Record1::value1);
+        return found.size() == 1 ? found.getFirst() : null;
     }
 
     /** Lets the search find the payment, once it is registered, by another id that its provider has resolved to it. Idempotent. */

@@ -1,5 +1,9 @@
 package dev.refundfence.engine.fence;
 
+import org.jooq.impl.DSL;
+import org.jooq.Field;
+import dev.refundfence.engine.books.Payments.StoredPayment;
+import dev.refundfence.refund.RefusalCode;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
@@ -40,6 +44,18 @@ public final class Transitions {
     private static final int MAX_ACTOR_LENGTH = 128;
 
     private Transitions() {}
+
+    /**
+     * What was left of the payment when a refund was rejected as {@code exceeds_refundable}, in minor units; null for any other refund.
+     * Select it from {@code refund_jobs}.
+     */
+    public static Field<Long> refundableMinorAtRejection() {
+        return DSL.when(
+                REFUND_JOBS.REFUSED.isTrue(),
+                DSL.select(DSL.max(REFUND_TRANSITIONS.REFUNDABLE_MINOR))
+                        .from(REFUND_TRANSITIONS)
+                        .where(REFUND_TRANSITIONS.JOB_ID.eq(REFUND_JOBS.ID)));
+    }
 
     /** Stores a new refund of this payment. Throws {@link DuplicateKeyException} if its key is taken. */
     public static void insert(LockedPayment payment, RefundJobsRecord row, TransitionCause cause) {
@@ -170,6 +186,9 @@ public final class Transitions {
         historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
         historyRow.setReviewReason(row.getReviewReason());
         historyRow.setAt(row.getUpdatedAt());
+        if (transition.cause() == TransitionCause.REFUSED && RefusalCode.of(row.getFailureCode()) == RefusalCode.EXCEEDS_REFUNDABLE) {
+            historyRow.setRefundableMinor(StoredPayment.of(payment.row()).refundableMinor());
+        }
         long id = sql.insertInto(REFUND_TRANSITIONS)
                 .set(historyRow)
                 .returningResult(REFUND_TRANSITIONS.ID)
@@ -179,7 +198,7 @@ public final class Transitions {
         Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
             OutboxWriter.publish(
-                    sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row));
+                    sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row), historyRow.getRefundableMinor());
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.intake;
 
+import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
+import java.util.Optional;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -61,9 +63,6 @@ import tools.jackson.databind.node.ObjectNode;
 public final class RefundIntake {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefundIntake.class);
-    private static final int MAX_REFUNDS_NAMED = 5;
-    private static final String ADVICE_AFTER_BALANCE_CHANGED =
-            "read the payment, and ask with a new key only if none of its refunds is this one";
 
     private final Transactions transactions;
     private final Function<String, @Nullable ProviderContract> contracts;
@@ -137,7 +136,9 @@ public final class RefundIntake {
             if (stored == null || stored instanceof Conflict) {
                 return refusal;
             }
-            return namesAnotherSeller(sql, request) ? new Conflict(request.hash(), request.hash()) : stored;
+            return namesAnotherSeller(sql, request)
+                    ? RejectionMessages.conflict(Objects.requireNonNull(Jobs.find(sql, request.key())), "names another seller")
+                    : stored;
         });
         return logAnswer(request, answer);
     }
@@ -160,14 +161,7 @@ public final class RefundIntake {
     private AcceptAnswer logAnswer(ValidRefundRequest request, AcceptAnswer answer) {
         if (answer instanceof Conflict conflict) {
             // The caller has reused a key, and may ignore our answer. The log lets operators find that bug.
-            LOG.warn(
-                    "operation_key_conflict: refund {} is stored with request hash {} and was requested with {}{}",
-                    request.key(),
-                    conflict.storedHash(),
-                    conflict.givenHash(),
-                    conflict.storedHash().equals(conflict.givenHash())
-                            ? ", but with another seller or other fields for the provider"
-                            : "");
+            LOG.warn("operation_key_conflict: refund {} is rejected: {}", request.key(), conflict.message());
         }
         if (answer instanceof Refused refused && refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED) {
             LOG.warn("daily_limit_exceeded: refund {} of {} is refused", request.key(), request.amount());
@@ -186,28 +180,25 @@ public final class RefundIntake {
         if (request.all()) {
             return null;
         }
-        AcceptAnswer answer;
-        try {
-            answer = transactions.run(sql -> {
-                alongside.accept(sql);
+        Optional<Accepted> answer;
+ try {
+ answer = transactions.run(sql -> {
+ alongside.accept(sql);
                 LockedPayment payment = lockPayment(sql, request);
                 // The provider may know of a further capture, so it is asked before the balance decides anything.
-                RefusalCode unfit = payment == null ? null : balanceRefusal(payment, request);
-                AcceptAnswer stored = unfit == null
-                        ? store(sql, payment, request, Requester.SHOP).value()
-                        : replayableRefusal(unfit, false);
-                return stored instanceof Accepted
-                        ? TransactionResult.commit(stored)
-                        : TransactionResult.rollBack(stored);
+                if (payment == null || balanceRefusal(payment, request) != null) {
+                    return TransactionResult.rollBack(Optional.<Accepted>empty());
+                }
+                AcceptAnswer stored = store(sql, payment, request, Requester.SHOP).value();
+                return stored instanceof Accepted accepted
+                        ? TransactionResult.commit(Optional.of(accepted))
+                        : TransactionResult.rollBack(Optional.<Accepted>empty());
             });
         } catch (DuplicateKeyException repeated) {
             return null;
         }
-        if (answer instanceof Accepted accepted) {
-            transactions.report(new MetricEvent.RefundRequested(accepted));
-            return accepted;
-        }
-        return null;
+        answer.ifPresent(accepted -> transactions.report(new MetricEvent.RefundRequested(accepted)));
+        return answer.orElse(null);
     }
 
     /**
@@ -223,7 +214,7 @@ public final class RefundIntake {
         AcceptAnswer answer = Objects.requireNonNullElseGet(
                 replayIfStored(sql, request),
                 () -> payment == null
-                        ? RequestValidation.unknownPayment(request)
+                        ? RejectionMessages.unknownPayment(sql, request)
                         : storePreviewed(payment, request, requester, seenMinor));
         Transactions.reportAfterCommit(sql, new MetricEvent.RefundRequested(answer));
         return answer;
@@ -294,7 +285,7 @@ public final class RefundIntake {
                 () -> transactions.read(sql -> PaymentTables.sumNeedingNoApprovalMinor(sql, payment)));
     }
 
-    /** Unlike {@link #replayableRefusal}, this refusal is never stored and replayed, so its message can name the current balance. */
+    /** Rejects a line of a file. The payment's earlier lines count as refunded. */
     private static Refused refusalWithAmountLeft(RefusalCode code, PaymentsRecord payment, long earlierMinor) {
         var left = new Money(
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
@@ -460,7 +451,7 @@ public final class RefundIntake {
     private TransactionResult<AcceptAnswer> store(
             DSLContext sql, @Nullable LockedPayment payment, ValidRefundRequest asked, Requester requester) {
         if (payment == null) {
-            return refuseWithoutStoring(sql, asked, RequestValidation.unknownPayment(asked));
+            return refuseWithoutStoring(sql, asked, RejectionMessages.unknownPayment(sql, asked));
         }
 
         Long alreadySentMinor = findAlreadySentMinor(sql, payment.row(), asked.key());
@@ -476,7 +467,7 @@ public final class RefundIntake {
             return answerForTakenKey(payment, row, request);
         }
         if (sized.refusal() != null) {
-            return storeRefusal(payment, row, requester, sized.refusal(), request.all());
+            return storeRefusal(payment, row, requester, sized.refusal());
         }
 
         row.setSeenMinor(seenMinor(payment, request, requester));
@@ -496,7 +487,7 @@ public final class RefundIntake {
 
         return refusal.isStoredAsFailedRefund()
                 ? null
-                : replayableRefusal(refusal, sized.request().all());
+                : RejectionMessages.balanceUndecided(sized.request(), StoredPayment.of(row).refundableMinor());
     }
 
     /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
@@ -521,7 +512,7 @@ public final class RefundIntake {
     }
 
     private static TransactionResult<AcceptAnswer> storeRefusal(
-            LockedPayment payment, RefundJobsRecord row, Requester requester, RefusalCode refusal, boolean isForAll) {
+            LockedPayment payment, RefundJobsRecord row, Requester requester, RefusalCode refusal) {
         if (requester instanceof Requester.Operator(String name)) {
             audit(payment, row, name, OperatorActions.Kind.REQUEST_REFUND, "refused: " + refusal.word());
         }
@@ -529,8 +520,8 @@ public final class RefundIntake {
         Transitions.insert(payment, row, TransitionCause.REFUSED);
         return TransactionResult.commit(
                 refusal == RefusalCode.BALANCE_CHANGED
-                        ? refusalWithBalance(payment)
-                        : replayableRefusal(refusal, isForAll));
+                        ? RejectionMessages.balanceChanged(payment)
+ : RejectionMessages.exceedsRefundable(row, StoredPayment.of(payment.row()).refundableMinor()));
     }
 
     /** The external money that a single request has seen: all of it if it knows the balance, and else the shop's declared history. */
@@ -653,27 +644,6 @@ public final class RefundIntake {
                 && payment.allBooks().refunds().stream().noneMatch(other -> other.state() == RefundState.MANUAL_REVIEW);
     }
 
-    /** The first answer to a request that has seen another balance. It names the true balance, and what has lowered it. */
-    private static Refused refusalWithBalance(LockedPayment payment) {
-        StoredPayment stored = StoredPayment.of(payment.row());
-        String currency = stored.payment().captured().currency();
-        List<String> refunds = payment.allBooks().refunds().stream()
-                .filter(refund -> !refund.refused())
-                .map(refund -> refund.operationKey() + " (" + new Money(refund.amountMinor(), currency) + ", "
-                        + refund.state().word() + ")")
-                .toList()
-                .reversed();
-        return new Refused(
-                RefusalCode.BALANCE_CHANGED,
-                "seen_refundable_minor: " + new Money(stored.refundableMinor(), currency)
-                        + " is refundable now; the newest refunds: "
-                        + (refunds.isEmpty()
-                                ? "none"
-                                : String.join(", ", refunds.subList(0, Math.min(refunds.size(), MAX_REFUNDS_NAMED))))
-                        + "; given back in other ways: " + new Money(stored.outsideMinor(), currency)
-                        + "; " + ADVICE_AFTER_BALANCE_CHANGED);
-    }
-
     private void startWorkflowIfNothingWaits(DSLContext sql, RefundJobsRecord row, PaymentsRecord payment) {
         if (startWorkflow == null) {
             // The workflow claims the refund next, and needs no signal for that.
@@ -763,30 +733,19 @@ public final class RefundIntake {
     private static AcceptAnswer answerForStoredKey(
             DSLContext sql, RefundJobsRecord stored, ValidRefundRequest request) {
         if (!isRepeatOf(stored, request)) {
-            return new Conflict(stored.getRequestHash(), request.hash());
+            return RejectionMessages.conflict(stored, request);
         }
-        return stored.getRefused()
-                ? replayableRefusal(RefusalCode.of(stored.getFailureCode()), PaymentTables.asksForAll(stored))
-                : new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
-    }
-
-    /** Names no amounts, because a repeated request must get the same message whatever the balance is by then. */
-    private static Refused replayableRefusal(RefusalCode code, boolean isForAll) {
-        String message = switch (code) {
-            case BALANCE_CHANGED ->
-                "seen_refundable_minor: the payment had another balance when this refund was asked for; "
-                        + ADVICE_AFTER_BALANCE_CHANGED;
-            case BALANCE_UNDECIDED ->
-                (isForAll
-                                ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
-                                : "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is")
-                        + " reported and not confirmed; nothing was stored: ask again later with the same key";
-            default ->
-                isForAll
-                        ? "all: nothing was left of the payment when this refund was asked for"
-                        : "amount_minor: more than what was left of the payment when this refund was asked for; a smaller refund"
-                                + " needs a new key";
-        };
-        return new Refused(code, message);
+        if (!stored.getRefused()) {
+            return new AlreadyAccepted(Jobs.status(stored, DatabaseClock.read(sql)));
+        }
+        if (RefusalCode.of(stored.getFailureCode()) == RefusalCode.BALANCE_CHANGED) {
+            return RejectionMessages.balanceChangedEarlier();
+        }
+        long leftMinor = sql.select(Transitions.refundableMinorAtRejection())
+                .from(REFUND_JOBS)
+                .where(REFUND_JOBS.ID.eq(stored.getId()))
+                .fetchSingle()
+                .value1();
+        return RejectionMessages.exceedsRefundable(stored, leftMinor);
     }
 }

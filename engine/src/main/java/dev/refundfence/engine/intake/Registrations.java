@@ -1,5 +1,6 @@
 package dev.refundfence.engine.intake;
 
+import java.util.TreeSet;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -492,7 +493,7 @@ public final class Registrations {
         ProviderGateway gateway = providers.find(ref.provider());
         if (gateway == null) {
             throw new RefusedException(
-                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + ref.provider() + " is not configured");
+                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + ref.provider() + " is not configured; use one of " + String.join(", ", new TreeSet<>(providers.names())));
         }
         if (ref.account() != null && !ref.account().equals(gateway.account())) {
             // Refunds of a payment of another account would wait for ever, because no worker could send them.
@@ -521,10 +522,10 @@ public final class Registrations {
 
     private static void requireSupportedAmount(ProviderGateway gateway, Money captured) {
         String currency = captured.currency();
-        if (!Money.isCurrencyInUse(currency)) {
+        if (!Money.isPaymentCurrency(currency)) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_INVALID,
-                    "currency must be one that is in use today, such as EUR; " + currency + " is not");
+                    "currency: " + currency + " is not money, or was withdrawn before 2019; use the currency that the provider shows for the payment");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -610,7 +611,7 @@ public final class Registrations {
     }
 
     private static RefusedException refusalWhileBusy(String providerName) {
-        return refusalForFailedRead(providerName, null, new NotSent("its rate limit allows no request now"));
+        return providerUnavailable(providerName, "its rate limit allows no request now", "");
     }
 
     private static RefusedException refusalForFailedRead(String providerName, @Nullable String seller, NotSent why) {
@@ -625,14 +626,25 @@ public final class Registrations {
                     "seller: " + seller + " has no payment of this provider_payment_id at " + providerName
                             + "; name the seller on whose account it was made, and none for a payment on your own account");
         }
+        String settings = "refunds.providers." + providerName;
+        if (why.reason() == StopReason.CREDENTIALS_REFUSED) {
+            return new RefusedException(
+                    RefusalCode.PROVIDER_UNAVAILABLE,
+                    providerName + " has rejected our credentials (" + why.why() + "), so nothing was stored. An administrator must"
+                            + " correct them under " + settings + "; then repeat the same request");
+        }
         return SendRules.consequence(why.reason()).effect().isTemporary()
-                ? new RefusedException(
-                        RefusalCode.PROVIDER_UNAVAILABLE,
-                        providerName + " must be asked about the payment, and has not answered (" + why.why()
-                                + "); nothing was stored: repeat the same request in a moment")
+                ? providerUnavailable(providerName, why.why(), ". If it has never answered, check " + settings + ".base-url")
                 : new RefusedException(
                         RefusalCode.PAYMENT_UNKNOWN,
                         "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()
                                 + "); check the id, and that it is of the configured account");
+    }
+
+    private static RefusedException providerUnavailable(String providerName, String why, String advice) {
+        return new RefusedException(
+                RefusalCode.PROVIDER_UNAVAILABLE,
+                providerName + " must be asked about the payment, and has not answered (" + why
+                        + "); nothing was stored: repeat the same request in a moment" + advice);
     }
 }

@@ -15,13 +15,6 @@ final class RequestValidation {
 
     private RequestValidation() {}
 
-    static Refused unknownPayment(ValidRefundRequest request) {
-        return new Refused(
-                RefusalCode.PAYMENT_UNKNOWN,
-                "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
-                        + "; register it first, with any earlier refunds, or send it along as payment");
-    }
-
     /** The first validation error, in the order that the API documents; null if the request is valid. */
     static @Nullable Refused firstError(
             ValidRefundRequest request, PaymentsRecord payment, @Nullable ProviderContract contract) {

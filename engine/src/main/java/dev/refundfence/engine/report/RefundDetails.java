@@ -35,6 +35,7 @@ public record RefundDetails(
      * The row of {@code refund_jobs}. {@code movedMinor} is the amount that was really paid, which may differ from the requested one; null
      * if none is recorded. {@code movedCurrency} is null unless it differs from the requested currency. {@code batchId} is null for a
      * single refund. {@code withoutReversal}: operators have decided that it takes nothing back from the payment's seller.
+     * {@code refundableMinor} is what was left of the payment when the request was rejected as too large; otherwise null.
      */
     public record Refund(
             String operationKey,
@@ -51,7 +52,8 @@ public record RefundDetails(
             @Nullable String pendingReason,
             @Nullable String reviewReason,
             @Nullable String failureCode,
-            String providerKey,
+@Nullable Long refundableMinor,
+String providerKey,
             @Nullable String providerRefundId,
             @Nullable String bankReference,
             @Nullable Instant firstSentAt,

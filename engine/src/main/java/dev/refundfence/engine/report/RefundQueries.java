@@ -1,5 +1,6 @@
 package dev.refundfence.engine.report;
 
+import dev.refundfence.engine.fence.Transitions;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -57,6 +58,8 @@ public record RefundQueries(Transactions transactions) {
             .and(PROVIDER_OBSERVATIONS.PROVIDER_REFUND_ID.eq(REFUND_JOBS.PROVIDER_REFUND_ID))
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
+
+    private static final Field<Long> REFUNDABLE_MINOR = Transitions.refundableMinorAtRejection().as("refundable_minor");
 
     private static final Field<String> SECOND_PAYMENT_ID = DSL.field(DSL.select(PAYMENTS.SECOND_ID)
                     .from(PAYMENTS)
@@ -143,7 +146,7 @@ public record RefundQueries(Transactions transactions) {
     }
 
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
-        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID);
+        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {

@@ -28,8 +28,8 @@ class RegistrationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "HRK", "VEF"})
-    void new_payment_needs_a_currency_that_is_in_use(String currency) {
+    @ValueSource(strings = {"XXX", "XTS", "XAU", "USN", "DEM", "RUR", "VEF"})
+    void rejects_funds_metals_and_old_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOfSatisfying(
                         RegisterAnswer.Refused.class,
@@ -45,15 +45,11 @@ class RegistrationsTest {
                         refused -> assertThat(refused.message()).startsWith("captured_minor: "));
     }
 
-    @Test
-    void payment_whose_currency_was_withdrawn_later_can_still_be_refunded_and_read() {
-        String payment = store.payment(100, "HRK");
-        ValidRefundRequest refund = StoreFixture.request("kuna", payment, new Money(50, "HRK"));
-
-        assertThat(register(payment, "debit-" + payment, new Money(100, "HRK")))
-                .isInstanceOf(RegisterAnswer.AlreadyRegistered.class);
-        assertThat(store.acceptances.accept(refund)).isInstanceOf(AcceptAnswer.Accepted.class);
-        assertThat(new RefundQueries(store.transactions).find(refund.key())).isNotNull();
+    @ParameterizedTest
+    @ValueSource(strings = {"BGN", "ANG", "HRK", "SLL", "ZWL", "VES", "XOF", "XCD"})
+    void accepts_current_and_recently_withdrawn_currencies(String currency) {
+        assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
+                .isInstanceOf(RegisterAnswer.Registered.class);
     }
 
     private static RegisterAnswer register(String id, String atProvider, Money captured) {

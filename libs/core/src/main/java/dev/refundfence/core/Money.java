@@ -23,20 +23,20 @@ public record Money(long minor, String currency) {
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
 
-    // Each country's current currency. The JDK's full list would include withdrawn currencies, metals, funds and test
-    // codes. VES is added by hand, because Venezuela has two valid codes and the JDK names only one.
-    private static final Set<String> CURRENCIES_IN_USE = Stream.concat(
-                    Stream.of("VES"),
-                    Stream.of(Locale.getISOCountries())
-                            .map(country -> Currency.getInstance(Locale.forLanguageTag("und-" + country)))
-                            .filter(Objects::nonNull)
-                            .map(Currency::getCurrencyCode))
-            .collect(Collectors.toUnmodifiableSet());
+    // Accounting units in ISO 4217's list of funds. Metals and test codes need no list, because they have no minor unit.
+    private static final Set<String> FUNDS = Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "USS", "UYI", "UYW", "XAD");
+
+    // Withdrawn before 2019 (ISO 4217, list three), so such a code is a mistake, such as RUR for RUB. STD is left out, because Stripe
+    // has kept that code. The list does not grow: a currency that is withdrawn next year still has payments to refund.
+    private static final Set<String> LONG_WITHDRAWN = Set.of(
+            ("ADP AFA ATS AYM AZM BEF BGL BYB BYR CSD CYP DEM EEK ESP FIM FRF GHC GRD GWP IEP ITL LTL LUF LVL MGF"
+                            + " MRO MTL MZM NLG PTE ROL RUR SDD SIT SKK SRG TMM TPE TRL VEB VEF YUM ZMK ZWD ZWN ZWR")
+                    .split(" "));
 
     /** Refuses an unknown currency with an {@link IllegalArgumentException}. */
     public Money {
         if (!isCurrency(currency)) {
-            throw new IllegalArgumentException("currency must be an upper-case ISO 4217 code");
+            throw new IllegalArgumentException("currency must be an upper-case ISO 4217 code, such as EUR");
         }
     }
 
@@ -45,9 +45,17 @@ public record Money(long minor, String currency) {
         return CURRENCIES.contains(code);
     }
 
-    /** Whether a country uses this currency today. That changes over time, so do not use it in workflow code or on stored data. */
-    public static boolean isCurrencyInUse(String code) {
-        return CURRENCIES_IN_USE.contains(code);
+    /** Whether a payment can be in this currency: it is in use, or was withdrawn recently, such as BGN. False for XXX, XAU and DEM. */
+    public static boolean isPaymentCurrency(String code) {
+        return isCurrency(code)
+                && Currency.getInstance(code).getDefaultFractionDigits() >= 0
+                && !FUNDS.contains(code)
+                && !LONG_WITHDRAWN.contains(code);
+    }
+
+    /** Turns {@code eur}, as Stripe writes it, into {@code EUR}. Text that is not three ASCII letters is returned unchanged. */
+    public static String normalizeCurrency(String code) {
+        return code.matches("[A-Za-z]{3}") ? code.toUpperCase(Locale.ROOT) : code;
     }
 
     /** The number of decimals that ISO 4217 gives this currency; 0 if it gives none. */

@@ -1,5 +1,6 @@
 package dev.refundfence.refund;
 
+import org.jspecify.annotations.Nullable;
 import java.time.Instant;
 
 /** The result of accepting a refund request. Once a request is stored, repeating it gives an equivalent result. */
@@ -18,24 +19,20 @@ public sealed interface AcceptAnswer {
      * The request is refused. {@link RefusalCode#isStoredAsFailedRefund} says whether the refusal is stored as a failed refund.
      *
      * @param message names the field and the fix
+     * @param refundableMinor what was left of the payment when the request was first rejected, in minor units; null unless the code is
+     *     {@link RefusalCode#EXCEEDS_REFUNDABLE}
      */
-    record Refused(RefusalCode code, String message) implements AcceptAnswer {}
+    record Refused(RefusalCode code, String message, @Nullable Long refundableMinor) implements AcceptAnswer {
+
+        public Refused(RefusalCode code, String message) {
+            this(code, message, null);
+        }
+    }
 
     /**
      * The caller's idempotency key (operation key) was already used for a different request. Nothing was stored.
      *
-     * @param storedHash the {@link ValidRefundRequest#hash} of the stored request
-     * @param givenHash the hash of this request
+     * @param message names the stored refund, how this request differs from it, and what a new key would do
      */
-    record Conflict(String storedHash, String givenHash) implements AcceptAnswer {
-
-        /**
-         * The caller's error message. It must not advise a new key: the stored refund may be the very one that the
-         * caller means, with a mistyped amount, and a new key would pay it twice.
-         */
-        public static final String MESSAGE =
-                "operation_key: it already names a refund of another payment, seller, amount or currency,"
-                        + " or with other provider fields or other metadata for the provider."
-                        + " That refund stays as it is and may be paid, so read it before you decide anything";
-    }
+    record Conflict(String message) implements AcceptAnswer {}
 }

@@ -19,7 +19,7 @@ public enum RefusalCode implements LowerCaseEnum {
     PAYMENT_CONFLICT,
     /** The refunds that the caller declares as already made exceed the captured amount, or contradict the provider or our records. */
     HISTORY_INVALID,
-    /** The payment's currency is not an upper-case ISO 4217 code that is in use. */
+    /** The payment's currency is not an ISO 4217 code, is not money, or was withdrawn long ago. */
     CURRENCY_INVALID,
     /** The payment was taken in another currency. */
     CURRENCY_MISMATCH,

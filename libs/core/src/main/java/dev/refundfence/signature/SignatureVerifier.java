@@ -86,12 +86,15 @@ public final class SignatureVerifier {
         } catch (BrokenRuleException broken) {
             return new Refused(Reason.SIGNATURE_INVALID, broken.getMessage() + " (docs/reference/signed-requests.md)");
         }
-        Duration age = Duration.between(parsed.created(), now).abs();
-        return age.compareTo(maxClockSkew) > 0
-                ? new Refused(
-                        Reason.SIGNATURE_EXPIRED,
-                        "the signature's created is too far from the time here; sign again, and check the clock")
-                : new Verified(parsed.keyId(), parsed.nonce());
+        Duration age = Duration.between(parsed.created(), now);
+        if (age.abs().compareTo(maxClockSkew) > 0) {
+            return new Refused(
+                    Reason.SIGNATURE_EXPIRED,
+                    "the signature's created is " + age.abs().toSeconds() + " seconds " + (age.isNegative() ? "ahead of" : "behind")
+                            + " the server's time, which is " + now.getEpochSecond() + " in seconds since 1970. At most "
+                            + maxClockSkew.toSeconds() + " seconds are allowed; check the clock, and sign each request anew");
+        }
+        return new Verified(parsed.keyId(), parsed.nonce());
     }
 
     private boolean matchesCallersSecret(Signable request, ParsedSignature parsed) {

@@ -56,6 +56,14 @@ public final class Labels {
         return Messages.firstOf("failure." + code, "failure.other");
     }
 
+    /** As above, but names what was left of the payment if the request was too large. */
+    public static String whyFailed(Refund refund, CurrentUser user) {
+        Long leftMinor = refund.refundableMinor();
+        return leftMinor == null
+                ? failureReason(refund.failureCode())
+                : message("summary.only_left", user.money(leftMinor, refund.currency()));
+    }
+
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */
     public static String badge(Refund refund) {
 

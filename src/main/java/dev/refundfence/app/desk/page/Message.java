@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk.page;
 
+import dev.refundfence.core.Money;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
@@ -28,7 +29,14 @@ public record Message(String text, String english) implements Serializable {
     }
 
     /** Why a request for a refund is refused, and what to do. */
-    public static Message of(RequestResult refused) {
+    public static Message of(RequestResult refused, Money requested, CurrentUser user) {
+        Long leftMinor = refused.refundableMinor();
+        if (leftMinor != null) {
+            return of(message(
+                    "new_refund.too_much",
+                    user.money(requested.minor(), requested.currency()),
+                    user.money(leftMinor, requested.currency())));
+        }
         String code = String.valueOf(refused.code());
         return Messages.exists("request." + code)
                 ? of(message("request." + code))

@@ -1,5 +1,6 @@
 package dev.refundfence.app.desk.payment;
 
+import dev.refundfence.core.Money;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.AmountField;
@@ -97,7 +98,7 @@ class RefundDialogController {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
         if (result.status().equals("refused")) {
-            return askForAmountAgain(page, amount, Message.of(result));
+            return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
@@ -136,7 +137,7 @@ class RefundDialogController {
             return redirectToEarlierRefund(result, user, redirect);
         }
         if (result.status().equals("refused")) {
-            redirect.addFlashAttribute(Notice.ATTRIBUTE, Notice.refusal(Message.of(result)));
+            redirect.addFlashAttribute(Notice.ATTRIBUTE, Notice.refusal(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
             return "redirect:" + user.paymentLink(shown.caller(), shown.id());
         }
         Notice.flashSuccess(

@@ -29,7 +29,7 @@ public record RefundSummary(MoneyStatus status, String where, String when, Strin
                 user.money(amount.minor(), amount.currency()),
                 user.day(Objects.requireNonNullElse(refund.closedAt(), refund.updatedAt()))
                         .replace(' ', '\u00a0'),
-                Labels.failureReason(refund.failureCode()));
+                Labels.whyFailed(refund, user));
         String cause = view.cause();
         // The advice for a returned or failed refund is to pay again, which is wrong if the customer was paid in
         // another way. Only the status takes that into account, so such a refund shows the status's next step.

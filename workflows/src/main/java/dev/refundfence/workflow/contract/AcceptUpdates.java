@@ -94,11 +94,8 @@ final class AcceptUpdates {
         }
     }
 
-    private static NoAnswerException noAnswer(Exception cause) {
-        String what = cause instanceof TimeoutException
-                ? "no refund worker answered in time"
-                : Objects.requireNonNullElse(cause.getCause(), cause).toString();
-        return new NoAnswerException("no answer through Temporal: " + what, cause);
+    private NoAnswerException noAnswer(Exception cause) {
+        return new NoAnswerException("no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
     }
 
     // The server reports a closing run in three ways: the run closed before the update began, it closed while the

@@ -75,7 +75,7 @@ public final class PaymentRequestValidator {
                         request.provider(), request.providerAccount(), request.providerPaymentId(), request.seller()),
                 request.capturedMinor() == null || request.currency() == null
                         ? null
-                        : new Money(request.capturedMinor(), request.currency()),
+                        : new Money(request.capturedMinor(), Money.normalizeCurrency(request.currency())),
                 Objects.requireNonNullElse(request.earlierRefunds(), List.of()));
     }
 
@@ -96,7 +96,7 @@ public final class PaymentRequestValidator {
         }
         if (isMissing(request.providerPaymentId())
                 || !PROVIDER_ID_PATTERN.matcher(request.providerPaymentId()).matches()) {
-            return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters");
+            return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters, without spaces or line breaks");
         }
         if (request.seller() != null
                 && !SELLER_PATTERN.matcher(request.seller()).matches()) {
@@ -113,9 +113,9 @@ public final class PaymentRequestValidator {
                     : bodyInvalid(
                             "captured_minor and currency must be given together, or both be left to the provider");
         }
-        if (!Money.isCurrency(request.currency())) {
+        if (!Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
             return new Refused(
-                    RefusalCode.CURRENCY_INVALID, "currency must be an upper-case ISO 4217 code, such as EUR");
+                    RefusalCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
         }
         if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
             return new Refused(

@@ -82,7 +82,7 @@ public final class RefundRequestValidator {
         return new ValidRefundRequest(
                 key(request),
                 request.paymentId(),
-                new Money(amountOf(request), request.currency()),
+                new Money(amountOf(request), Money.normalizeCurrency(request.currency())),
                 new Extras(
                         request.reason(),
                         request.metadata() == null ? Map.of() : request.metadata(),
@@ -118,8 +118,8 @@ public final class RefundRequestValidator {
         if (isMissing(request.paymentId()) || !PaymentIds.isValid(request.paymentId())) {
             return bodyInvalid("payment_id must be " + PaymentIds.FORMAT_DESCRIPTION);
         }
-        if (isMissing(request.currency()) || !Money.isCurrency(request.currency())) {
-            return bodyInvalid("currency must be an upper-case ISO 4217 code, such as EUR");
+        if (isMissing(request.currency()) || !Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
+            return bodyInvalid("currency must be an ISO 4217 code, such as EUR");
         }
         if (!request.asksForAll() && request.amountMinor() == null) {
             return bodyInvalid(

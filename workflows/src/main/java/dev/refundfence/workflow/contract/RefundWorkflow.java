@@ -47,13 +47,15 @@ public interface RefundWorkflow {
      * @param state the refund's state; null unless it is stored
      * @param code the error code; null unless refused or in conflict
      * @param message null unless refused or in conflict
+     * @param refundableMinor what was left of the payment, in minor units; null unless the code is {@code exceeds_refundable}
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     record AcceptResult(
             String answer,
             @Nullable String state,
             @Nullable String code,
-            @Nullable String message) {
+            @Nullable String message,
+@Nullable Long refundableMinor) {
 
         /** Stored by this request, or by an identical one at the same moment. */
         public static final String ACCEPTED = "accepted";
@@ -69,7 +71,7 @@ public interface RefundWorkflow {
 
         /** This result as given to a concurrent, identical request: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
-            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message) : this;
+            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refundableMinor) : this;
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.refundfence.workflow.contract;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.CredentialsRefusedException;
@@ -48,7 +49,8 @@ public final class TemporalRefundClient implements RefundClient {
     private final Caller caller;
     private final RequestSigner signer;
     private final AcceptUpdates updates;
-    private final RefundClient http;
+    private final ConnectionProblems problems;
+ private final RefundClient http;
     private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
     /** Creates a client with a timeout of one minute for each call. */
@@ -79,13 +81,25 @@ public final class TemporalRefundClient implements RefundClient {
         this.signer = new RequestSigner(secret);
         this.updates =
                 new AcceptUpdates(WorkflowClient.newInstance(temporal.getWorkflowServiceStubs(), plainJson), timeout);
-        this.http = new HttpRefundClient(address, caller, secret, timeout, http);
+        this.problems = new ConnectionProblems(temporal);
+this.http = new HttpRefundClient(address, caller, secret, timeout, http);
+    }
+
+    /**
+     * Asks Temporal whether Refund Fence has run in this client's namespace, so that an application can report a wrong one at startup. Takes
+     * up to ten seconds, and starts no workflow.
+     *
+     * @return the problem and its fix; empty if there is none, or if Temporal is unreachable or does not allow the query
+     */
+    public Optional<String> checkNamespace() {
+        return problems.checkNamespace();
     }
 
     @Override
     public Acceptance request(NewRefund refund) {
         AcceptResult result = acceptOrJoinIdentical(toRequest(refund));
         String code = String.valueOf(result.code());
+Long refundableMinor = result.refundableMinor();
         if (code.startsWith("signature_")) {
             throw new CredentialsRefusedException(caller.value(), code);
         }
@@ -93,7 +107,7 @@ public final class TemporalRefundClient implements RefundClient {
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
-                Acceptance.fromErrorCode(code, String.valueOf(result.message()));
+                Acceptance.fromErrorCode(code, String.valueOf(result.message()), refundableMinor == null ? null : new Money(refundableMinor, refund.amount().currency()));
             default ->
                 throw new NoAnswerException(
                         "the workers returned " + result.answer() + ", which this client is too old to know", null);

@@ -23,14 +23,15 @@ public final class OutboxWriter {
      *
      * @param secondPaymentId null if the payment has only one id
      * @param moved the amount paid, which may differ from the requested one; null if none was
+     * @param refundableMinor what was left of the payment; null unless the request is rejected as too large
      */
     public static void publish(
             DSLContext sql,
             String type,
             RefundJobsRecord row,
             @Nullable String secondPaymentId,
-            @Nullable Money moved) {
-        insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, secondPaymentId, moved), row.getUpdatedAt());
+            @Nullable Money moved, @Nullable Long refundableMinor) {
+        insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, secondPaymentId, moved, refundableMinor), row.getUpdatedAt());
     }
 
     /**
@@ -83,7 +84,7 @@ public final class OutboxWriter {
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
-    private static String refundPayload(RefundJobsRecord row, @Nullable String secondPaymentId, @Nullable Money moved) {
+    private static String refundPayload(RefundJobsRecord row, @Nullable String secondPaymentId, @Nullable Money moved, @Nullable Long refundableMinor) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();
         refund.put("operation_key", row.getOperationKey());
@@ -105,6 +106,7 @@ public final class OutboxWriter {
         refund.put("pending_reason", row.getPendingReason());
         refund.put("review_reason", LowerCaseEnum.wordOrNull(row.getReviewReason()));
         refund.put("failure_code", row.getFailureCode());
+        refund.put("refundable_minor", refundableMinor);
         refund.put("provider_key", row.getProviderKey());
         refund.put("provider_refund_id", row.getProviderRefundId());
         refund.put("first_sent_at", isoTimeOrNull(row.getFirstSentAt()));

@@ -57,7 +57,7 @@ final class AdyenGateway extends HttpGateway {
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{16}")) {
             throw new IllegalArgumentException(
-                    "must be the pspReference of the payment's authorisation: 16 capital letters and digits");
+                    "provider_payment_id must be the pspReference of the payment's authorisation: 16 capital letters and digits");
         }
     }
 

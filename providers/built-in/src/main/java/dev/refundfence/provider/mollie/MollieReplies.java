@@ -146,7 +146,7 @@ final class MollieReplies {
         return mollieErrorStatus(reply) == 404
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
-                        "Mollie does not know the payment; its id is wrong, or the API key is of another profile",
+                        "Mollie does not know the payment; its id is wrong, or the API key is of another profile or mode (test or live)",
                         null)
                 : rejectionBeforeProcessing(reply);
     }

@@ -51,7 +51,7 @@ final class PayPalGateway extends HttpGateway {
     public void requirePaymentId(String providerPaymentId) {
         if (!providerPaymentId.matches("[A-Z0-9]{10,36}")) {
             throw new IllegalArgumentException(
-                    "must be the id of a PayPal capture, such as 2GG279541U471931P, and not that of its order");
+                    "provider_payment_id must be the id of a PayPal capture, such as 2GG279541U471931P, and not that of its order; the order has it in purchase_units[].payments.captures[].id");
         }
     }
 

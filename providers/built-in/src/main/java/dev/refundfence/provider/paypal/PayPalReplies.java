@@ -143,7 +143,7 @@ final class PayPalReplies {
         return resource.equals("capture") && isMissingOrForbidden(reply)
                 ? new NotSent(
                         StopReason.PAYMENT_NOT_FOUND,
-                        "PayPal does not show the capture; the id may be its order's, or the credentials another application's",
+                        "PayPal does not show the capture; the id may be its order's, or the credentials are for another application or mode (sandbox or live)",
                         null)
                 : rejectionBeforeProcessing(reply);
     }

@@ -588,7 +588,7 @@ final class StripePayments {
             return new NotSent(
                     StopReason.PAYMENT_NOT_FOUND,
                     seller == null
-                            ? "Stripe does not know the payment; its id is wrong, the API key is of another account, or it is a direct charge and needs its seller"
+                            ? "Stripe does not know the payment; its id is wrong, the API key is of another account or mode (test or live), or it is a direct charge and needs its seller"
                             : "Stripe does not know the payment at seller " + seller + "; correct the seller or the id",
                     null);
         }

@@ -118,10 +118,17 @@ record StripeRequest(String version, @Nullable String seller, String form) {
      * is stored under its own id, which {@link StripePayments} ensures.
      */
     static void requirePaymentId(String id) {
+        // No message quotes the id, because it may be a secret.
+        if (id.matches("pi_[A-Za-z0-9]+_secret_.+")) {
+            throw new IllegalArgumentException("provider_payment_id is a payment intent's client secret; send only the part before _secret_");
+        }
+        if (id.startsWith("cs_")) {
+            throw new IllegalArgumentException("provider_payment_id is the id of a Checkout Session; send the Checkout Session's payment_intent (pi_…)");
+        }
         if (!isPaymentId(id)) {
             throw new IllegalArgumentException(
                     "provider_payment_id of a Stripe payment must be its payment intent (pi_…) or its"
-                            + " charge (ch_… or py_…), not the id of a refund, a dispute or anything else: " + id);
+                            + " charge (ch_… or py_…), not the id of a refund, an invoice or anything else");
         }
     }
 

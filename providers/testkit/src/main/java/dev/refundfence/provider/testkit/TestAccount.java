@@ -89,11 +89,11 @@ public final class TestAccount {
         return message instanceof WebhookMessage.Batch batch ? batch.messages() : List.of(message);
     }
 
-    /** Every currency that a country uses today. */
+    /** Every currency that a payment can be in. */
     public static List<String> currencies() {
         return Currency.getAvailableCurrencies().stream()
                 .map(Currency::getCurrencyCode)
-                .filter(Money::isCurrencyInUse)
+                .filter(Money::isPaymentCurrency)
                 .sorted()
                 .toList();
     }
