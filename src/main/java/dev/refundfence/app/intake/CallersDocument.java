@@ -67,10 +67,14 @@ class CallersDocument {
         document.getPaths().values().stream()
                 .flatMap(path -> path.readOperations().stream())
                 .forEach(operation -> operation.tags(List.of("refunds")));
-        Schema<?> problem = Objects.requireNonNull(document.getComponents().getSchemas().get("Problem"));
+        Schema<?> problem =
+                Objects.requireNonNull(document.getComponents().getSchemas().get("Problem"));
         problem.addProperty(
                 "refundable_minor",
-                new IntegerSchema().format("int64").description("Only with exceeds_refundable: what was left of the payment when this key was first rejected."));
+                new IntegerSchema()
+                        .format("int64")
+                        .description(
+                                "Only with exceeds_refundable: what was left of the payment when this key was first rejected."));
         ApiDocumentCustomizer.requireSignature(document);
         document.schemaRequirement(
                         "bearerKey",

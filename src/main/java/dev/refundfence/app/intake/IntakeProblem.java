@@ -1,8 +1,8 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.http.ProblemCode;
 import dev.refundfence.http.ProblemException;
+import dev.refundfence.refund.AcceptAnswer;
 import dev.refundfence.refund.RefusalCode;
 import java.time.Duration;
 

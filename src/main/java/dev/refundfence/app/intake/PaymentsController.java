@@ -224,7 +224,8 @@ class PaymentsController {
     @Operation(operationId = "getPayment", summary = "Get a payment with its balance and newest refunds")
     PaymentResponse show(Principal sender, @PathVariable String paymentId) {
         Caller caller = new Caller(sender.getName());
-        StoredPayment stored = payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(caller, paymentId));
+        StoredPayment stored =
+                payments.find(caller, requireValidId(paymentId)).orElseThrow(() -> notFound(caller, paymentId));
         String storedId = stored.payment().paymentId();
         List<RefundResponse> newest =
                 refunds.page(RefundFilter.ofPayment(caller, storedId), null, MAX_REFUNDS_SHOWN).items().stream()
@@ -257,7 +258,8 @@ class PaymentsController {
                 ? notFound(paymentId)
                 : new ProblemException(
                         RequestProblem.NOT_FOUND,
-                        paymentId + " is the provider's id of your payment " + ownId + "; put " + ownId + " in the path");
+                        paymentId + " is the provider's id of your payment " + ownId + "; put " + ownId
+                                + " in the path");
     }
 
     private static ProblemException notFound(String paymentId) {

@@ -274,11 +274,14 @@ class RefundsController {
             case CancelAnswer.CancelledBeforeRequest tombstone -> toCancelResponse(key);
             case CancelAnswer.AlreadyBegun begun ->
                 throw new ProblemException(
-                        IntakeProblem.ALREADY_BEGUN, "the refund was already sent to " + begun.status().provider() + ", so it cannot be cancelled. Wait for its outcome, and do not request it again");
+                        IntakeProblem.ALREADY_BEGUN,
+                        "the refund was already sent to " + begun.status().provider()
+                                + ", so it cannot be cancelled. Wait for its outcome, and do not request it again");
             case CancelAnswer.Closed closed ->
                 throw new ProblemException(
                         IntakeProblem.ALREADY_CLOSED,
-                        "the refund has ended in the state " + closed.status().state().word() + ", so it cannot be cancelled");
+                        "the refund has ended in the state "
+                                + closed.status().state().word() + ", so it cannot be cancelled");
             case CancelAnswer.InProgress busy ->
                 throw new ProblemException(
                         IntakeProblem.IN_PROGRESS,
@@ -327,7 +330,10 @@ class RefundsController {
     }
 
     private static ProblemException notFound(String operationKey) {
-        return new ProblemException(RequestProblem.NOT_FOUND, "this caller has no refund " + operationKey + ". The path takes your Idempotency-Key; to find a refund by another id, use GET /v1/refunds with payment_id or provider_refund_id");
+        return new ProblemException(
+                RequestProblem.NOT_FOUND,
+                "this caller has no refund " + operationKey
+                        + ". The path takes your Idempotency-Key; to find a refund by another id, use GET /v1/refunds with payment_id or provider_refund_id");
     }
 
     /**

@@ -67,7 +67,8 @@ public final class RefundRequestService {
             String status,
             boolean awaitsApproval,
             @Nullable String code,
-            @Nullable String detail, @Nullable Long refundableMinor) {}
+            @Nullable String detail,
+            @Nullable Long refundableMinor) {}
 
     /** Requests the refund. It waits for another operator's approval, unless one may act alone. A dry run stores nothing. */
     public RequestResult request(OperatorRefund refund, boolean dryRun, String operator) {
@@ -113,12 +114,9 @@ public final class RefundRequestService {
         return switch (answer) {
             case AcceptAnswer.Accepted now -> accepted(refund, "accepted", now.refund());
             case AcceptAnswer.AlreadyAccepted before -> accepted(refund, "already_accepted", before.refund());
-            case AcceptAnswer.Refused refusal -> refused(refund, refusal.code().word(), refusal.message(), refusal.refundableMinor());
-            case AcceptAnswer.Conflict conflict ->
-                refused(
-                        refund,
-                        "operation_key_conflict",
-                        conflict.message(), null);
+            case AcceptAnswer.Refused refusal ->
+                refused(refund, refusal.code().word(), refusal.message(), refusal.refundableMinor());
+            case AcceptAnswer.Conflict conflict -> refused(refund, "operation_key_conflict", conflict.message(), null);
         };
     }
 
@@ -127,7 +125,9 @@ public final class RefundRequestService {
         return new RequestResult(refund.caller(), refund.operationKey(), status, awaitsApproval, null, null, null);
     }
 
-    private static RequestResult refused(OperatorRefund refund, String code, String detail, @Nullable Long refundableMinor) {
-        return new RequestResult(refund.caller(), refund.operationKey(), "refused", false, code, detail, refundableMinor);
+    private static RequestResult refused(
+            OperatorRefund refund, String code, String detail, @Nullable Long refundableMinor) {
+        return new RequestResult(
+                refund.caller(), refund.operationKey(), "refused", false, code, detail, refundableMinor);
     }
 }

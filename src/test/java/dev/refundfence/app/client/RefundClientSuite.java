@@ -289,7 +289,10 @@ abstract class RefundClientSuite {
         refunds.await(id, PATIENCE);
         var more = new NewRefund(id + 2, id, euros(31));
         Acceptance rejection = refunds.request(more);
-        assertThat(rejection).isInstanceOfSatisfying(Acceptance.Refused.class, refused -> assertThat(refused.refundable()).isEqualTo(euros(30)));
+        assertThat(rejection)
+                .isInstanceOfSatisfying(
+                        Acceptance.Refused.class,
+                        refused -> assertThat(refused.refundable()).isEqualTo(euros(30)));
 
         comeBack(id);
 
@@ -297,7 +300,7 @@ abstract class RefundClientSuite {
                 .extracting(Refund::state, Refund::paidAmount)
                 .containsExactly(State.RETURNED, null);
         assertThat(refunds.request(more)).isEqualTo(rejection);
-assertThat(refunds.await(more.key(), PATIENCE))
+        assertThat(refunds.await(more.key(), PATIENCE))
                 .isEqualTo(new Refund(more, State.FAILED, null, null, "exceeds_refundable", null, false, euros(30)));
         assertThat(refunds.request(new NewRefund(id + 3, id, euros(100)))).isEqualTo(new Acceptance.Accepted());
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.app.intake;
 
-import dev.refundfence.client.HttpRefundClient;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
@@ -11,6 +10,7 @@ import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
+import dev.refundfence.client.HttpRefundClient;
 import dev.refundfence.client.NewRefund;
 import dev.refundfence.client.NoAnswerException;
 import dev.refundfence.core.Money;
@@ -184,7 +184,9 @@ class ErrorMessagesIT {
 
     @Test
     void right_namespace_passes_the_check() {
-        assertThat(new TemporalRefundClient(SHOP.temporal, URI.create(API.url()), API.caller(), API.secret()).checkNamespace()).isEmpty();
+        assertThat(new TemporalRefundClient(SHOP.temporal, URI.create(API.url()), API.caller(), API.secret())
+                        .checkNamespace())
+                .isEmpty();
     }
 
     @Test

@@ -32,14 +32,12 @@ final class ClientResults {
                     AcceptResult.REFUSED,
                     isStored(answer) ? RefundState.FAILED.word() : null,
                     refused.code().word(),
-                    withWorkflowFieldNames(refused.message()), refused.refundableMinor());
+                    withWorkflowFieldNames(refused.message()),
+                    refused.refundableMinor());
         }
         if (answer instanceof AcceptAnswer.Conflict conflict) {
- return new AcceptResult(
-                    AcceptResult.CONFLICT,
-                    null,
-                    KEY_CONFLICT_CODE,
-                    withWorkflowFieldNames(conflict.message()), null);
+            return new AcceptResult(
+                    AcceptResult.CONFLICT, null, KEY_CONFLICT_CODE, withWorkflowFieldNames(conflict.message()), null);
         }
         if (answer instanceof AcceptAnswer.Accepted accepted) {
             return new AcceptResult(
@@ -86,7 +84,7 @@ final class ClientResults {
                 isPaid && !moved.currency().equals(requested.currency()) ? moved.currency() : null,
                 refund.providerRefundId(),
                 isPaid ? null : refund.reason(),
-isPaid || rejection == null ? null : rejection.refundableMinor(),
+                isPaid || rejection == null ? null : rejection.refundableMinor(),
                 deskUrl);
     }
 

@@ -62,7 +62,7 @@ final class RequestHandler {
     /** Why the input was stored as a failed refund, for example because it exceeds what is left; otherwise null. */
     @Nullable
     AcceptResult rejection() {
- return rejection;
+        return rejection;
     }
 
     private AcceptAnswer accept(RefundRequest request) {

@@ -29,7 +29,8 @@ class AcceptUpdateTest {
     void responds_before_the_refund_ends() throws IOException {
         activities.store(Statuses.queued());
 
-        assertThat(refund.startWithUpdate(refund.request)).isEqualTo(new AcceptResult("accepted", "ready", null, null, null));
+        assertThat(refund.startWithUpdate(refund.request))
+                .isEqualTo(new AcceptResult("accepted", "ready", null, null, null));
         assertThat(activities.calls).containsOnlyOnce("accept");
 
         refund.awaitSleep();

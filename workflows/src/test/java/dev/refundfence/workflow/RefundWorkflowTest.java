@@ -45,7 +45,9 @@ class RefundWorkflowTest {
                         "EUR",
                         1250L,
                         null,
-                        "re_1", null, null,
+                        "re_1",
+                        null,
+                        null,
                         FakeActivities.DESK_URL));
         assertThat(activities.calls).containsExactly("accept", "claim", "send", "complete");
         assertThat(refund.events(EVENT_TYPE_ACTIVITY_TASK_SCHEDULED))

@@ -164,16 +164,24 @@ class TemporalRefundClientTest {
 
             assertThatThrownBy(() -> impatient.request(request))
                     .isInstanceOf(NoAnswerException.class)
-                    .hasCauseInstanceOf(TimeoutException.class).hasMessageContaining("no refund worker answered");
+                    .hasCauseInstanceOf(TimeoutException.class)
+                    .hasMessageContaining("no refund worker answered");
         }
     }
 
     @Test
     void wrong_address_is_named() {
-        WorkflowServiceStubs nowhere = WorkflowServiceStubs.newServiceStubs(
-                WorkflowServiceStubsOptions.newBuilder().setTarget("127.0.0.1:1").build());
+        WorkflowServiceStubs nowhere = WorkflowServiceStubs.newServiceStubs(WorkflowServiceStubsOptions.newBuilder()
+                .setTarget("127.0.0.1:1")
+                .build());
         try {
-            var lost = new TemporalRefundClient(WorkflowClient.newInstance(nowhere), UNUSED_HTTP_ADDRESS, "shop", SECRET, Duration.ofMillis(300), HttpClient.newHttpClient());
+            var lost = new TemporalRefundClient(
+                    WorkflowClient.newInstance(nowhere),
+                    UNUSED_HTTP_ADDRESS,
+                    "shop",
+                    SECRET,
+                    Duration.ofMillis(300),
+                    HttpClient.newHttpClient());
 
             assertThatThrownBy(() -> lost.request(request)).hasMessageContaining("127.0.0.1:1 is unreachable");
         } finally {

@@ -1,8 +1,8 @@
 package dev.refundfence.client;
 
 import dev.refundfence.core.Money;
-import org.jspecify.annotations.Nullable;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The result of requesting a refund. */
 public sealed interface Acceptance {

@@ -1,9 +1,9 @@
 package dev.refundfence.client;
 
-import dev.refundfence.core.Money;
 import com.fasterxml.jackson.jr.ob.JSON;
 import dev.refundfence.core.Caller;
 import dev.refundfence.core.EarlierRefund;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.PaymentIds;
 import dev.refundfence.signature.Signable;
 import dev.refundfence.signature.Signer;
@@ -166,7 +166,8 @@ public final class HttpRefundClient implements RefundClient {
             return reply.status() == 201 ? new Acceptance.Accepted() : new Acceptance.AlreadyAccepted();
         }
         String code = reply.requireRefusalCode();
-        Money refundable = JsonFields.parse(reply.body()).optionalMoney("refundable_minor", refund.amount().currency());
+        Money refundable = JsonFields.parse(reply.body())
+                .optionalMoney("refundable_minor", refund.amount().currency());
         return Acceptance.fromErrorCode(code, reply.detail(), refundable);
     }
 
@@ -283,7 +284,9 @@ public final class HttpRefundClient implements RefundClient {
         try {
             HttpResponse<String> response = sent.get(nanos, TimeUnit.NANOSECONDS);
             String retryAfter = response.headers().firstValue("Retry-After").orElse("");
-            return new Reply(address, response.statusCode(),
+            return new Reply(
+                    address,
+                    response.statusCode(),
                     response.body(),
                     retryAfter.matches("\\d{1,6}") ? Long.parseLong(retryAfter) : 0);
         } finally {
@@ -336,9 +339,11 @@ public final class HttpRefundClient implements RefundClient {
         }
 
         NoAnswerException toNoAnswerException() {
-            String problem = errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail();
+            String problem =
+                    errorCode().isEmpty() ? ", not from the refund service" : " " + errorCode() + ": " + detail();
             // A proxy's 5xx usually means an outage, not a wrong address.
-            boolean mayBeWrongAddress = errorCode().isEmpty() ? status < 500 : errorCode().equals("not_found");
+            boolean mayBeWrongAddress =
+                    errorCode().isEmpty() ? status < 500 : errorCode().equals("not_found");
             String advice = ". Check that " + address
                     + " is the address of Refund Fence, without /v1 (in Spring Boot: refund-fence.url)";
             return new NoAnswerException("HTTP " + status + problem + (mayBeWrongAddress ? advice : ""), null);

@@ -29,7 +29,7 @@ public record Refund(
         @Nullable String failureCode,
         @Nullable String waitReason,
         boolean withoutReversal,
-@Nullable Money refundable) {
+        @Nullable Money refundable) {
 
     /** A refund whose reversal, if it has one, was not dropped. */
     public Refund(
@@ -121,6 +121,6 @@ public record Refund(
                         ? null
                         : fields.optionalText(state == State.MANUAL_REVIEW ? "review_reason" : "pending_reason"),
                 fields.isTrue("without_reversal"),
-fields.optionalMoney("refundable_minor", currency));
+                fields.optionalMoney("refundable_minor", currency));
     }
 }

@@ -232,8 +232,7 @@ record BatchAcceptance(Transactions transactions, RefundIntake intake, ProviderA
             case AcceptAnswer.AlreadyAccepted own
             when batch.getId().equals(own.refund().batchId()) -> {}
             case AcceptAnswer.AlreadyAccepted known -> line.storeKnown(sql);
-            case AcceptAnswer.Conflict conflict ->
-                line.storeRefused(sql, LineResult.KEY_CONFLICT, conflict.message());
+            case AcceptAnswer.Conflict conflict -> line.storeRefused(sql, LineResult.KEY_CONFLICT, conflict.message());
             case AcceptAnswer.Refused refused
             when refused.code() == RefusalCode.DAILY_LIMIT_EXCEEDED -> {
                 return false;

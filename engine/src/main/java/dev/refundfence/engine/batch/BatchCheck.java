@@ -1,6 +1,5 @@
 package dev.refundfence.engine.batch;
 
-import dev.refundfence.engine.intake.RejectionMessages;
 import static dev.refundfence.engine.schema.Tables.BATCHES;
 import static dev.refundfence.engine.schema.Tables.BATCH_LINES;
 import static dev.refundfence.engine.schema.Tables.BATCH_VERDICTS;
@@ -28,6 +27,7 @@ import dev.refundfence.engine.intake.PaymentPreviews.Shown;
 import dev.refundfence.engine.intake.RefundIntake;
 import dev.refundfence.engine.intake.RegisterAnswer;
 import dev.refundfence.engine.intake.RegisterAnswer.RefusedException;
+import dev.refundfence.engine.intake.RejectionMessages;
 import dev.refundfence.engine.schema.tables.records.BatchLinesRecord;
 import dev.refundfence.engine.schema.tables.records.BatchVerdictsRecord;
 import dev.refundfence.engine.schema.tables.records.BatchesRecord;
@@ -447,7 +447,10 @@ final class BatchCheck {
             verdict.setVerdict(LineVerdict.KNOWN);
         } else {
             verdict.setAmountMinor(line.amountMinor());
-            CheckedLine.markRefused(verdict, LineResult.KEY_CONFLICT, RejectionMessages.conflict(stored, request).message());
+            CheckedLine.markRefused(
+                    verdict,
+                    LineResult.KEY_CONFLICT,
+                    RejectionMessages.conflict(stored, request).message());
         }
     }
 

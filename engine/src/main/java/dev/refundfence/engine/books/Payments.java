@@ -1,9 +1,5 @@
 package dev.refundfence.engine.books;
 
-import org.jooq.impl.DSL;
-import org.jooq.Record1;
-import org.jooq.DSLContext;
-import java.util.ArrayList;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PAYMENT_ALIASES;
 
@@ -17,8 +13,12 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.OutflowKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jooq.DSLContext;
+import org.jooq.Record1;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /** Reads registered payments, without a lock, and notes their aliases. Thread-safe. */
@@ -96,7 +96,9 @@ public final class Payments implements KnownPayments {
 
     /** See {@link #findOwnId(DSLContext, Caller, String)}. */
     public @Nullable String findOwnId(Caller caller, String providersId) {
-        return transactions.read(sql -> Optional.ofNullable(findOwnId(sql, caller, providersId))).orElse(null);
+        return transactions
+                .read(sql -> Optional.ofNullable(findOwnId(sql, caller, providersId)))
+                .orElse(null);
     }
 
     /**

@@ -1,9 +1,5 @@
 package dev.refundfence.engine.fence;
 
-import org.jooq.impl.DSL;
-import org.jooq.Field;
-import dev.refundfence.engine.books.Payments.StoredPayment;
-import dev.refundfence.refund.RefusalCode;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
@@ -12,6 +8,7 @@ import dev.refundfence.core.Truncate;
 import dev.refundfence.engine.books.LockedPayment;
 import dev.refundfence.engine.books.PaymentChange;
 import dev.refundfence.engine.books.PaymentTables;
+import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.outbox.OutboxWriter;
 import dev.refundfence.engine.db.MetricEvent;
 import dev.refundfence.engine.db.RecentCommits;
@@ -24,11 +21,14 @@ import dev.refundfence.engine.types.Requester;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.engine.types.WaitsFor;
 import dev.refundfence.refund.RefundState;
+import dev.refundfence.refund.RefusalCode;
 import dev.refundfence.sql.DuplicateKeyException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import org.jooq.DSLContext;
+import org.jooq.Field;
+import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,7 +186,8 @@ public final class Transitions {
         historyRow.setReason(Truncate.textOrNull(reason, MAX_REASON_LENGTH));
         historyRow.setReviewReason(row.getReviewReason());
         historyRow.setAt(row.getUpdatedAt());
-        if (transition.cause() == TransitionCause.REFUSED && RefusalCode.of(row.getFailureCode()) == RefusalCode.EXCEEDS_REFUNDABLE) {
+        if (transition.cause() == TransitionCause.REFUSED
+                && RefusalCode.of(row.getFailureCode()) == RefusalCode.EXCEEDS_REFUNDABLE) {
             historyRow.setRefundableMinor(StoredPayment.of(payment.row()).refundableMinor());
         }
         long id = sql.insertInto(REFUND_TRANSITIONS)
@@ -198,7 +199,12 @@ public final class Transitions {
         Transactions.afterCommit(sql, () -> recentCommits.addTransition(id, historyRow.getAt()));
         if (transition.event() != null) {
             OutboxWriter.publish(
-                    sql, transition.event(), row, payment.secondId(), PaymentTables.paidAmountToldToCaller(row), historyRow.getRefundableMinor());
+                    sql,
+                    transition.event(),
+                    row,
+                    payment.secondId(),
+                    PaymentTables.paidAmountToldToCaller(row),
+                    historyRow.getRefundableMinor());
             if (from != null && from != transition.to()) {
                 Duration sinceAccepted = Duration.between(row.getCreatedAt(), row.getUpdatedAt());
                 Transactions.reportAfterCommit(

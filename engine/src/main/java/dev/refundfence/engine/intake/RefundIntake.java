@@ -1,7 +1,7 @@
 package dev.refundfence.engine.intake;
 
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
-import java.util.Optional;
+
 import dev.refundfence.core.Money;
 import dev.refundfence.core.NextAction;
 import dev.refundfence.core.RefundKey;
@@ -45,9 +45,9 @@ import dev.refundfence.sql.CommitUnknownException;
 import dev.refundfence.sql.DuplicateKeyException;
 import dev.refundfence.sql.TransactionResult;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -137,7 +137,8 @@ public final class RefundIntake {
                 return refusal;
             }
             return namesAnotherSeller(sql, request)
-                    ? RejectionMessages.conflict(Objects.requireNonNull(Jobs.find(sql, request.key())), "names another seller")
+                    ? RejectionMessages.conflict(
+                            Objects.requireNonNull(Jobs.find(sql, request.key())), "names another seller")
                     : stored;
         });
         return logAnswer(request, answer);
@@ -181,15 +182,16 @@ public final class RefundIntake {
             return null;
         }
         Optional<Accepted> answer;
- try {
- answer = transactions.run(sql -> {
- alongside.accept(sql);
+        try {
+            answer = transactions.run(sql -> {
+                alongside.accept(sql);
                 LockedPayment payment = lockPayment(sql, request);
                 // The provider may know of a further capture, so it is asked before the balance decides anything.
                 if (payment == null || balanceRefusal(payment, request) != null) {
                     return TransactionResult.rollBack(Optional.<Accepted>empty());
                 }
-                AcceptAnswer stored = store(sql, payment, request, Requester.SHOP).value();
+                AcceptAnswer stored =
+                        store(sql, payment, request, Requester.SHOP).value();
                 return stored instanceof Accepted accepted
                         ? TransactionResult.commit(Optional.of(accepted))
                         : TransactionResult.rollBack(Optional.<Accepted>empty());
@@ -487,7 +489,8 @@ public final class RefundIntake {
 
         return refusal.isStoredAsFailedRefund()
                 ? null
-                : RejectionMessages.balanceUndecided(sized.request(), StoredPayment.of(row).refundableMinor());
+                : RejectionMessages.balanceUndecided(
+                        sized.request(), StoredPayment.of(row).refundableMinor());
     }
 
     /** If the key is stored already, returns that refund's answer or the key conflict instead of the refusal. */
@@ -521,7 +524,8 @@ public final class RefundIntake {
         return TransactionResult.commit(
                 refusal == RefusalCode.BALANCE_CHANGED
                         ? RejectionMessages.balanceChanged(payment)
- : RejectionMessages.exceedsRefundable(row, StoredPayment.of(payment.row()).refundableMinor()));
+                        : RejectionMessages.exceedsRefundable(
+                                row, StoredPayment.of(payment.row()).refundableMinor()));
     }
 
     /** The external money that a single request has seen: all of it if it knows the balance, and else the shop's declared history. */

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.intake;
 
-import java.util.TreeSet;
 import dev.refundfence.core.EarlierRefund;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -493,7 +493,9 @@ public final class Registrations {
         ProviderGateway gateway = providers.find(ref.provider());
         if (gateway == null) {
             throw new RefusedException(
-                    RefusalCode.PROVIDER_UNKNOWN, "provider: " + ref.provider() + " is not configured; use one of " + String.join(", ", new TreeSet<>(providers.names())));
+                    RefusalCode.PROVIDER_UNKNOWN,
+                    "provider: " + ref.provider() + " is not configured; use one of "
+                            + String.join(", ", new TreeSet<>(providers.names())));
         }
         if (ref.account() != null && !ref.account().equals(gateway.account())) {
             // Refunds of a payment of another account would wait for ever, because no worker could send them.
@@ -525,7 +527,8 @@ public final class Registrations {
         if (!Money.isPaymentCurrency(currency)) {
             throw new RefusedException(
                     RefusalCode.CURRENCY_INVALID,
-                    "currency: " + currency + " is not money, or was withdrawn before 2019; use the currency that the provider shows for the payment");
+                    "currency: " + currency
+                            + " is not money, or was withdrawn before 2019; use the currency that the provider shows for the payment");
         }
         String amountError = gateway.contract().capabilities().amountError(captured);
         if (amountError != null) {
@@ -630,11 +633,13 @@ public final class Registrations {
         if (why.reason() == StopReason.CREDENTIALS_REFUSED) {
             return new RefusedException(
                     RefusalCode.PROVIDER_UNAVAILABLE,
-                    providerName + " has rejected our credentials (" + why.why() + "), so nothing was stored. An administrator must"
-                            + " correct them under " + settings + "; then repeat the same request");
+                    providerName + " has rejected our credentials (" + why.why()
+                            + "), so nothing was stored. An administrator must" + " correct them under " + settings
+                            + "; then repeat the same request");
         }
         return SendRules.consequence(why.reason()).effect().isTemporary()
-                ? providerUnavailable(providerName, why.why(), ". If it has never answered, check " + settings + ".base-url")
+                ? providerUnavailable(
+                        providerName, why.why(), ". If it has never answered, check " + settings + ".base-url")
                 : new RefusedException(
                         RefusalCode.PAYMENT_UNKNOWN,
                         "provider_payment_id: " + providerName + " shows no refundable payment of this id (" + why.why()

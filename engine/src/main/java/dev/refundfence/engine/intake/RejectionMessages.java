@@ -30,7 +30,8 @@ public final class RejectionMessages {
                 "payment_id: caller " + request.key().caller() + " has no payment " + request.paymentId()
                         + (ownId == null
                                 ? "; register it first, with any earlier refunds, or send it along as payment"
-                                : ". That is the provider's id of your payment " + ownId + "; send " + ownId + " instead"));
+                                : ". That is the provider's id of your payment " + ownId + "; send " + ownId
+                                        + " instead"));
     }
 
     /** {@code leftMinor} is the balance at the first rejection, so that a repeated request gets the same response. */
@@ -89,8 +90,14 @@ public final class RejectionMessages {
         if (!stored.getPaymentId().equals(request.paymentId())) {
             return conflict(stored, "is for another payment");
         }
-        if (request.all() ? !request.hash().equals(stored.getRequestHash()) : !request.amount().equals(Jobs.amount(stored))) {
-            return conflict(stored, request.all() ? "is for all that is left in " + request.amount().currency() : "is for " + request.amount());
+        if (request.all()
+                ? !request.hash().equals(stored.getRequestHash())
+                : !request.amount().equals(Jobs.amount(stored))) {
+            return conflict(
+                    stored,
+                    request.all()
+                            ? "is for all that is left in " + request.amount().currency()
+                            : "is for " + request.amount());
         }
         return conflict(stored, "has other provider_fields, or other metadata for the provider");
     }

@@ -1,6 +1,5 @@
 package dev.refundfence.engine.report;
 
-import dev.refundfence.engine.fence.Transitions;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.PROVIDER_OBSERVATIONS;
 import static dev.refundfence.engine.schema.Tables.REFUND_ATTEMPTS;
@@ -20,6 +19,7 @@ import dev.refundfence.engine.db.Transactions;
 import dev.refundfence.engine.db.VisibleCallers;
 import dev.refundfence.engine.fence.Jobs;
 import dev.refundfence.engine.fence.SentFields;
+import dev.refundfence.engine.fence.Transitions;
 import dev.refundfence.engine.fence.Waits;
 import dev.refundfence.engine.fence.evidence.ObservationLog;
 import dev.refundfence.engine.review.Reviews;
@@ -59,7 +59,8 @@ public record RefundQueries(Transactions transactions) {
             .orderBy(DSL.field(PROVIDER_OBSERVATIONS.BANK_REFERENCE.isNull()), PROVIDER_OBSERVATIONS.ID.desc())
             .limit(DSL.inline(1)));
 
-    private static final Field<Long> REFUNDABLE_MINOR = Transitions.refundableMinorAtRejection().as("refundable_minor");
+    private static final Field<Long> REFUNDABLE_MINOR =
+            Transitions.refundableMinorAtRejection().as("refundable_minor");
 
     private static final Field<String> SECOND_PAYMENT_ID = DSL.field(DSL.select(PAYMENTS.SECOND_ID)
                     .from(PAYMENTS)
@@ -146,7 +147,8 @@ public record RefundQueries(Transactions transactions) {
     }
 
     static SelectSelectStep<Record> selectRefund(DSLContext sql) {
-        return sql.select(REFUND_JOBS.fields()).select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
+        return sql.select(REFUND_JOBS.fields())
+                .select(BANK_REFERENCE.as("bank_reference"), SECOND_PAYMENT_ID, REFUNDABLE_MINOR);
     }
 
     static RefundWithExtras toRefundWithExtras(Record row) {

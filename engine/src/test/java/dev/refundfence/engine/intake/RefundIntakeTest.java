@@ -98,7 +98,11 @@ class RefundIntakeTest {
         ValidRefundRequest first = StoreFixture.request("k-conflict", payment, eur(1_500));
         long job = ((Accepted) store.acceptances.accept(first)).refund().jobId();
         ValidRefundRequest other = StoreFixture.request("k-conflict", payment, eur(1_600));
-        assertThat(store.acceptances.accept(other)).isInstanceOfSatisfying(Conflict.class, conflict -> assertThat(conflict.message()).contains("15.00 EUR for payment " + payment, "ready", "is for 16.00 EUR"));
+        assertThat(store.acceptances.accept(other))
+                .isInstanceOfSatisfying(
+                        Conflict.class,
+                        conflict -> assertThat(conflict.message())
+                                .contains("15.00 EUR for payment " + payment, "ready", "is for 16.00 EUR"));
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
     }
 

@@ -1,7 +1,7 @@
 package dev.refundfence.refund;
 
-import org.jspecify.annotations.Nullable;
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** The result of accepting a refund request. Once a request is stored, repeating it gives an equivalent result. */
 public sealed interface AcceptAnswer {
@@ -22,7 +22,8 @@ public sealed interface AcceptAnswer {
      * @param refundableMinor what was left of the payment when the request was first rejected, in minor units; null unless the code is
      *     {@link RefusalCode#EXCEEDS_REFUNDABLE}
      */
-    record Refused(RefusalCode code, String message, @Nullable Long refundableMinor) implements AcceptAnswer {
+    record Refused(
+            RefusalCode code, String message, @Nullable Long refundableMinor) implements AcceptAnswer {
 
         public Refused(RefusalCode code, String message) {
             this(code, message, null);

@@ -90,9 +90,12 @@ public final class SignatureVerifier {
         if (age.abs().compareTo(maxClockSkew) > 0) {
             return new Refused(
                     Reason.SIGNATURE_EXPIRED,
-                    "the signature's created is " + age.abs().toSeconds() + " seconds " + (age.isNegative() ? "ahead of" : "behind")
-                            + " the server's time, which is " + now.getEpochSecond() + " in seconds since 1970. At most "
-                            + maxClockSkew.toSeconds() + " seconds are allowed; check the clock, and sign each request anew");
+                    "the signature's created is " + age.abs().toSeconds() + " seconds "
+                            + (age.isNegative() ? "ahead of" : "behind")
+                            + " the server's time, which is " + now.getEpochSecond()
+                            + " in seconds since 1970. At most "
+                            + maxClockSkew.toSeconds()
+                            + " seconds are allowed; check the clock, and sign each request anew");
         }
         return new Verified(parsed.keyId(), parsed.nonce());
     }

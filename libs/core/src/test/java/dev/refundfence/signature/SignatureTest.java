@@ -178,8 +178,10 @@ class SignatureTest {
 
     @Test
     void expired_signature_names_the_difference() {
-        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice()).contains("3600 seconds behind");
-        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice()).contains("3600 seconds ahead");
+        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.plusSeconds(3_600))).advice())
+                .contains("3600 seconds behind");
+        assertThat(((Refused) verifier.verify(order, signed, BODY, NOW.minusSeconds(3_600))).advice())
+                .contains("3600 seconds ahead");
     }
 
     /** Correctly signed with the right secret, but not in the profile's format. */

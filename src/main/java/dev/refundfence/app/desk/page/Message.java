@@ -1,9 +1,9 @@
 package dev.refundfence.app.desk.page;
 
-import dev.refundfence.core.Money;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
+import dev.refundfence.core.Money;
 import dev.refundfence.http.ProblemException;
 import java.io.Serializable;
 import java.time.Duration;

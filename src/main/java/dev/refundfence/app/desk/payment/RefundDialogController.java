@@ -1,6 +1,5 @@
 package dev.refundfence.app.desk.payment;
 
-import dev.refundfence.core.Money;
 import static dev.refundfence.app.desk.page.Messages.message;
 
 import dev.refundfence.app.desk.page.AmountField;
@@ -14,6 +13,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
@@ -137,7 +137,9 @@ class RefundDialogController {
             return redirectToEarlierRefund(result, user, redirect);
         }
         if (result.status().equals("refused")) {
-            redirect.addFlashAttribute(Notice.ATTRIBUTE, Notice.refusal(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
+            redirect.addFlashAttribute(
+                    Notice.ATTRIBUTE,
+                    Notice.refusal(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
             return "redirect:" + user.paymentLink(shown.caller(), shown.id());
         }
         Notice.flashSuccess(

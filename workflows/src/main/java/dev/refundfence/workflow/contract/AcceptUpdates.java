@@ -14,7 +14,6 @@ import io.temporal.client.WorkflowUpdateHandle;
 import io.temporal.client.WorkflowUpdateStage;
 import io.temporal.failure.ApplicationFailure;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -95,7 +94,8 @@ final class AcceptUpdates {
     }
 
     private NoAnswerException noAnswer(Exception cause) {
-        return new NoAnswerException("no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
+        return new NoAnswerException(
+                "no answer through Temporal: " + new ConnectionProblems(client).explain(cause), cause);
     }
 
     // The server reports a closing run in three ways: the run closed before the update began, it closed while the

@@ -36,7 +36,8 @@ record ConnectionProblems(WorkflowClient client) {
     String explain(Exception failure) {
         if (failure instanceof TimeoutException) {
             return client.getWorkflowServiceStubs().getRawChannel().getState(false) == ConnectivityState.READY
-                    ? "no refund worker answered in time in " + namespace() + ". Is Refund Fence running? " + NAMESPACE_ADVICE
+                    ? "no refund worker answered in time in " + namespace() + ". Is Refund Fence running? "
+                            + NAMESPACE_ADVICE
                     : "Temporal at " + address() + " is unreachable. Check that address and the TLS settings"
                             + " (in Spring Boot: spring.temporal.connection)";
         }
@@ -56,7 +57,9 @@ record ConnectionProblems(WorkflowClient client) {
         if (status.getCode() == Status.Code.NOT_FOUND && description.startsWith("Namespace")) {
             return Optional.of(namespace() + " does not exist. " + NAMESPACE_ADVICE);
         }
-        if (status.getCode() == Status.Code.INVALID_ARGUMENT && description.contains("Refund") && description.contains("search attribute")) {
+        if (status.getCode() == Status.Code.INVALID_ARGUMENT
+                && description.contains("Refund")
+                && description.contains("search attribute")) {
             return Optional.of("Refund Fence has never run in " + namespace() + ". " + NAMESPACE_ADVICE);
         }
         return Optional.empty();

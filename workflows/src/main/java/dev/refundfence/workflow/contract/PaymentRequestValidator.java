@@ -96,7 +96,8 @@ public final class PaymentRequestValidator {
         }
         if (isMissing(request.providerPaymentId())
                 || !PROVIDER_ID_PATTERN.matcher(request.providerPaymentId()).matches()) {
-            return bodyInvalid("provider_payment_id must be 1 to 255 visible ASCII characters, without spaces or line breaks");
+            return bodyInvalid(
+                    "provider_payment_id must be 1 to 255 visible ASCII characters, without spaces or line breaks");
         }
         if (request.seller() != null
                 && !SELLER_PATTERN.matcher(request.seller()).matches()) {
@@ -114,8 +115,7 @@ public final class PaymentRequestValidator {
                             "captured_minor and currency must be given together, or both be left to the provider");
         }
         if (!Money.isCurrency(Money.normalizeCurrency(request.currency()))) {
-            return new Refused(
-                    RefusalCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
+            return new Refused(RefusalCode.CURRENCY_INVALID, "currency must be an ISO 4217 code, such as EUR");
         }
         if (request.capturedMinor() <= 0 || request.capturedMinor() > Money.MAX_MINOR) {
             return new Refused(

@@ -33,5 +33,5 @@ public record RefundResult(
         @Nullable String movedCurrency,
         @Nullable String providerRefundId,
         @Nullable String code,
-@Nullable Long refundableMinor,
+        @Nullable Long refundableMinor,
         @Nullable String deskUrl) {}

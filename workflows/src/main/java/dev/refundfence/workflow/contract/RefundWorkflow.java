@@ -55,7 +55,7 @@ public interface RefundWorkflow {
             @Nullable String state,
             @Nullable String code,
             @Nullable String message,
-@Nullable Long refundableMinor) {
+            @Nullable Long refundableMinor) {
 
         /** Stored by this request, or by an identical one at the same moment. */
         public static final String ACCEPTED = "accepted";
@@ -71,7 +71,9 @@ public interface RefundWorkflow {
 
         /** This result as given to a concurrent, identical request: "accepted" becomes "already_accepted". */
         AcceptResult asRepeat() {
-            return answer.equals(ACCEPTED) ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refundableMinor) : this;
+            return answer.equals(ACCEPTED)
+                    ? new AcceptResult(ALREADY_ACCEPTED, state, code, message, refundableMinor)
+                    : this;
         }
     }
 }

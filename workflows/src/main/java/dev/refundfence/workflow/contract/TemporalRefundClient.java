@@ -1,6 +1,5 @@
 package dev.refundfence.workflow.contract;
 
-import dev.refundfence.core.Money;
 import dev.refundfence.client.Acceptance;
 import dev.refundfence.client.Cancellation;
 import dev.refundfence.client.CredentialsRefusedException;
@@ -13,6 +12,7 @@ import dev.refundfence.client.Refund;
 import dev.refundfence.client.RefundClient;
 import dev.refundfence.client.Registration;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.refund.ValidPaymentRequest;
@@ -50,7 +50,7 @@ public final class TemporalRefundClient implements RefundClient {
     private final RequestSigner signer;
     private final AcceptUpdates updates;
     private final ConnectionProblems problems;
- private final RefundClient http;
+    private final RefundClient http;
     private final Map<String, CompletableFuture<AcceptResult>> requestsInFlight = new ConcurrentHashMap<>();
 
     /** Creates a client with a timeout of one minute for each call. */
@@ -82,7 +82,7 @@ public final class TemporalRefundClient implements RefundClient {
         this.updates =
                 new AcceptUpdates(WorkflowClient.newInstance(temporal.getWorkflowServiceStubs(), plainJson), timeout);
         this.problems = new ConnectionProblems(temporal);
-this.http = new HttpRefundClient(address, caller, secret, timeout, http);
+        this.http = new HttpRefundClient(address, caller, secret, timeout, http);
     }
 
     /**
@@ -99,7 +99,7 @@ this.http = new HttpRefundClient(address, caller, secret, timeout, http);
     public Acceptance request(NewRefund refund) {
         AcceptResult result = acceptOrJoinIdentical(toRequest(refund));
         String code = String.valueOf(result.code());
-Long refundableMinor = result.refundableMinor();
+        Long refundableMinor = result.refundableMinor();
         if (code.startsWith("signature_")) {
             throw new CredentialsRefusedException(caller.value(), code);
         }
@@ -107,7 +107,12 @@ Long refundableMinor = result.refundableMinor();
             case AcceptResult.ACCEPTED -> new Acceptance.Accepted();
             case AcceptResult.ALREADY_ACCEPTED -> new Acceptance.AlreadyAccepted();
             case AcceptResult.CONFLICT, AcceptResult.REFUSED ->
-                Acceptance.fromErrorCode(code, String.valueOf(result.message()), refundableMinor == null ? null : new Money(refundableMinor, refund.amount().currency()));
+                Acceptance.fromErrorCode(
+                        code,
+                        String.valueOf(result.message()),
+                        refundableMinor == null
+                                ? null
+                                : new Money(refundableMinor, refund.amount().currency()));
             default ->
                 throw new NoAnswerException(
                         "the workers returned " + result.answer() + ", which this client is too old to know", null);

@@ -399,7 +399,10 @@ public final class FakeRefundClient implements RefundClient {
         }
         return isRepeat(request, request.paymentId())
                 ? storedRefusals.getOrDefault(request.key(), new Acceptance.AlreadyAccepted())
-                : new Acceptance.Conflict("the key already names a refund of " + stored.request().amount() + " for payment " + stored.request().paymentId() + ", in the state " + stored.state() + ". A new key would request a second refund");
+                : new Acceptance.Conflict(
+                        "the key already names a refund of " + stored.request().amount() + " for payment "
+                                + stored.request().paymentId() + ", in the state " + stored.state()
+                                + ". A new key would request a second refund");
     }
 
     private Acceptance acceptOrRefuseNew(NewRefund request) {
@@ -427,7 +430,8 @@ public final class FakeRefundClient implements RefundClient {
             return storeRefusal(
                     withAmount(request, meant),
                     "balance_changed",
-                    "seen_refundable_minor: " + new Money(left, captured.currency()) + " is refundable now", null);
+                    "seen_refundable_minor: " + new Money(left, captured.currency()) + " is refundable now",
+                    null);
         }
         if (request.all() && providerDown) {
             return Acceptance.fromErrorCode("provider_unavailable", "the fake provider is down");
@@ -440,7 +444,7 @@ public final class FakeRefundClient implements RefundClient {
                     withAmount(request, captured.minor()),
                     "exceeds_refundable",
                     "amount_minor: only " + new Money(left, captured.currency()) + " was left of the payment",
- new Money(left, captured.currency()));
+                    new Money(left, captured.currency()));
         }
         Refund ready = new Refund(withAmount(request, left), State.READY, null, null, null, null);
         refunds.put(request.key(), ready);
@@ -478,7 +482,7 @@ public final class FakeRefundClient implements RefundClient {
     }
 
     private Acceptance storeRefusal(NewRefund request, String code, String message, @Nullable Money refundable) {
-Acceptance refusal = Acceptance.fromErrorCode(code, message, refundable);
+        Acceptance refusal = Acceptance.fromErrorCode(code, message, refundable);
         refunds.put(request.key(), new Refund(request, State.FAILED, null, null, code, null, false, refundable));
         storedRefusals.put(request.key(), refusal);
         return refusal;

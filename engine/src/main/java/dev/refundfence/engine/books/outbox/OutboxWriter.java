@@ -30,8 +30,15 @@ public final class OutboxWriter {
             String type,
             RefundJobsRecord row,
             @Nullable String secondPaymentId,
-            @Nullable Money moved, @Nullable Long refundableMinor) {
-        insert(sql, row.getCaller(), row.getId(), type, refundPayload(row, secondPaymentId, moved, refundableMinor), row.getUpdatedAt());
+            @Nullable Money moved,
+            @Nullable Long refundableMinor) {
+        insert(
+                sql,
+                row.getCaller(),
+                row.getId(),
+                type,
+                refundPayload(row, secondPaymentId, moved, refundableMinor),
+                row.getUpdatedAt());
     }
 
     /**
@@ -84,7 +91,11 @@ public final class OutboxWriter {
     }
 
     // Null fields are omitted. Reason and metadata are left out, because they may hold personal data.
-    private static String refundPayload(RefundJobsRecord row, @Nullable String secondPaymentId, @Nullable Money moved, @Nullable Long refundableMinor) {
+    private static String refundPayload(
+            RefundJobsRecord row,
+            @Nullable String secondPaymentId,
+            @Nullable Money moved,
+            @Nullable Long refundableMinor) {
         boolean isOpen = row.getClosedAt() == null;
         ObjectNode refund = JsonNodeFactory.instance.objectNode();
         refund.put("operation_key", row.getOperationKey());

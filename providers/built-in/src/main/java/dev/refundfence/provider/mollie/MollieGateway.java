@@ -52,7 +52,8 @@ final class MollieGateway extends HttpGateway {
     @Override
     public void requirePaymentId(String providerPaymentId) {
         if (!MollieRefund.PAYMENT_ID.matcher(providerPaymentId).matches()) {
-            throw new IllegalArgumentException("provider_payment_id must be the id of a Mollie payment, tr_…, and not that of an order");
+            throw new IllegalArgumentException(
+                    "provider_payment_id must be the id of a Mollie payment, tr_…, and not that of an order");
         }
     }
 

@@ -120,10 +120,12 @@ record StripeRequest(String version, @Nullable String seller, String form) {
     static void requirePaymentId(String id) {
         // No message quotes the id, because it may be a secret.
         if (id.matches("pi_[A-Za-z0-9]+_secret_.+")) {
-            throw new IllegalArgumentException("provider_payment_id is a payment intent's client secret; send only the part before _secret_");
+            throw new IllegalArgumentException(
+                    "provider_payment_id is a payment intent's client secret; send only the part before _secret_");
         }
         if (id.startsWith("cs_")) {
-            throw new IllegalArgumentException("provider_payment_id is the id of a Checkout Session; send the Checkout Session's payment_intent (pi_…)");
+            throw new IllegalArgumentException(
+                    "provider_payment_id is the id of a Checkout Session; send the Checkout Session's payment_intent (pi_…)");
         }
         if (!isPaymentId(id)) {
             throw new IllegalArgumentException(
