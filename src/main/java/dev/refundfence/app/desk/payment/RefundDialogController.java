@@ -13,6 +13,7 @@ import dev.refundfence.app.operator.RefundRequestService;
 import dev.refundfence.app.operator.RefundRequestService.OperatorRefund;
 import dev.refundfence.app.operator.RefundRequestService.RequestResult;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundQueries;
@@ -97,7 +98,7 @@ class RefundDialogController {
             return new ModelAndView(redirectToEarlierRefund(result, user, redirect));
         }
         if (result.status().equals("refused")) {
-            return askForAmountAgain(page, amount, Message.of(result));
+            return askForAmountAgain(page, amount, Message.of(result, new Money(minor, currency), user));
         }
         var others = refunds.refundsPaidOrStillPayable(stored.payment().caller(), id, minor, 1);
         return page.addObject(
@@ -136,7 +137,9 @@ class RefundDialogController {
             return redirectToEarlierRefund(result, user, redirect);
         }
         if (result.status().equals("refused")) {
-            redirect.addFlashAttribute(Notice.ATTRIBUTE, Notice.refusal(Message.of(result)));
+            redirect.addFlashAttribute(
+                    Notice.ATTRIBUTE,
+                    Notice.refusal(Message.of(result, new Money(shown.minor(), shown.currency()), user)));
             return "redirect:" + user.paymentLink(shown.caller(), shown.id());
         }
         Notice.flashSuccess(
