@@ -264,6 +264,8 @@ CREATE TABLE payments (
 CREATE INDEX ix_payments_disputed ON payments (provider, dispute_open);
 -- A search by the provider's id may not name the account.
 CREATE INDEX ix_payments_find_by_provider_id ON payments (provider_payment_id);
+-- The desk's search by amount reads the newest payments of each currency and caller.
+CREATE INDEX ix_payments_amount ON payments (captured_minor, currency, caller, created_at);
 CREATE INDEX ix_payments_read_due ON payments (provider, provider_account, read_due_at);
 
 -- Another provider id for a payment, such as Stripe's ch_1 for pi_1. Only the search reads it. Append-only.

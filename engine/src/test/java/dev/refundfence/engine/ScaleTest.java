@@ -133,6 +133,10 @@ class ScaleTest {
                 new RefundFilter(null, Set.of(), null, null, "CHF", true, null, null, Ids.ANY))) {
             pages.put("search " + filter, () -> search.page(filter, null, PAGE));
         }
+        for (String amount : List.of("100.00", "10000 JPY")) {
+            var filter = new RefundFilter(amount, Set.of(), null, null, null, false, null, null, Ids.ANY);
+            pages.put("payments of " + amount, () -> search.paymentsOfAmount(filter, PAGE));
+        }
         return pages;
     }
 

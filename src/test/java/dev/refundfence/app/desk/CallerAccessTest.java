@@ -42,6 +42,7 @@ class CallerAccessTest {
             GET /desk/find
             GET /desk/find?q=$payment
             GET /desk/find?q=debit-$payment
+            GET /desk/find?q=100.00
             GET /desk/find?caller=shop
             GET /desk/find.csv
             POST /desk/find q=$payment

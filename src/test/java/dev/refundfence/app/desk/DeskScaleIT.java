@@ -141,6 +141,7 @@ class DeskScaleIT {
                         "q=1021",
                         "q=19.99",
                         "q=42.37",
+                        "q=1000.00",
                         "q=c1021@example.com",
                         "q=nothing",
                         "state=failed",

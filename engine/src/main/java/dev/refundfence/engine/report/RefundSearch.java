@@ -2,6 +2,7 @@ package dev.refundfence.engine.report;
 
 import static dev.refundfence.engine.db.Filters.equalIfGiven;
 import static dev.refundfence.engine.db.Filters.within;
+import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static dev.refundfence.engine.schema.Tables.REFUND_TRANSITIONS;
 
@@ -16,11 +17,14 @@ import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
 import dev.refundfence.engine.types.TransitionCause;
 import dev.refundfence.refund.RefundState;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -121,6 +125,63 @@ public record RefundSearch(Transactions transactions, List<String> metadataField
     public List<StoredPayment> paymentsMatchingText(String text) {
         return transactions.read(
                 sql -> visiblePayments(SearchText.paymentsMatching(sql, text, SearchText.possibleIds(sql, text))));
+    }
+
+    /** A payment that was found by its amount. */
+    public record FoundPayment(StoredPayment stored, Instant registeredAt) {}
+
+    /**
+     * At most {@code limit} payments whose captured amount is {@link RefundFilter#text}, the most recently registered first. The filter's
+     * caller, provider, currency and period apply. Empty if the text is not an amount, or the filter asks for something that only refunds
+     * have, such as a state.
+     */
+    public List<FoundPayment> paymentsOfAmount(RefundFilter filter, int limit) {
+        String text = filter.text();
+        if (text == null
+                || !filter.states().isEmpty()
+                || filter.paidOnly()
+                || !filter.ids().equals(RefundFilter.Ids.ANY)) {
+            return List.of();
+        }
+        return transactions.read(sql -> SearchedAmount.readingsOf(text).stream()
+                .flatMap(amount -> newestPayments(sql, amount, filter, limit))
+                .map(row -> new FoundPayment(StoredPayment.of(row), row.getCreatedAt()))
+                .filter(found -> !found.stored().payment().isMovedAway())
+                .sorted(Comparator.comparing(FoundPayment::registeredAt).reversed())
+                .limit(limit)
+                .toList());
+    }
+
+    // Reads each currency and caller by itself, in the order of the index. A single statement would read all payments
+    // of a common price to find the few of a small shop or in a rare currency.
+    private static Stream<PaymentsRecord> newestPayments(
+            DSLContext sql, SearchedAmount amount, RefundFilter filter, int limit) {
+        Table<PaymentsRecord> byAmount = PAYMENTS.forceIndex("ix_payments_amount");
+        Condition ofAmount = PAYMENTS.CAPTURED_MINOR.eq(amount.minor());
+        return sql
+                .select(PAYMENTS.CURRENCY, PAYMENTS.CALLER)
+                .from(byAmount)
+                .where(ofAmount)
+                .groupBy(PAYMENTS.CAPTURED_MINOR, PAYMENTS.CURRENCY, PAYMENTS.CALLER)
+                .fetch()
+                .stream()
+                .filter(group ->
+                        amount.currencies().contains(group.value1()) && VisibleCallers.isVisible(group.value2()))
+                .flatMap(group -> sql
+                        .select(PAYMENTS.fields())
+                        .from(byAmount)
+                        .where(
+                                ofAmount,
+                                PAYMENTS.CURRENCY.eq(group.value1()),
+                                PAYMENTS.CALLER.eq(group.value2()),
+                                equalIfGiven(PAYMENTS.CURRENCY, filter.currency()),
+                                equalIfGiven(PAYMENTS.CALLER, filter.caller()),
+                                equalIfGiven(PAYMENTS.PROVIDER, filter.provider()),
+                                within(PAYMENTS.CREATED_AT, filter.from(), filter.until()))
+                        .orderBy(PAYMENTS.CREATED_AT.desc())
+                        .limit(limit)
+                        .fetchInto(PAYMENTS)
+                        .stream());
     }
 
     /** The ids that a searched text may mean, such as {@code order-1001} for {@code #1001}. No such refund or payment need exist. */

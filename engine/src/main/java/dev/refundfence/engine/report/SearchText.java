@@ -12,10 +12,8 @@ import dev.refundfence.engine.db.CaseInsensitiveLookup;
 import dev.refundfence.engine.fence.MetadataIndex;
 import dev.refundfence.engine.report.Candidates.Range;
 import dev.refundfence.engine.schema.tables.records.PaymentsRecord;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Currency;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -40,20 +38,11 @@ import org.jooq.impl.DSL;
  */
 record SearchText(List<Range> ranges, Condition matches) {
 
-    // An amount in upper case without blanks, such as €15, EUR1.500,00 or 1,500YEN.
-    private static final Pattern AMOUNT = Pattern.compile("(?:(?<before>[A-Z]{3})|[A-Z]{0,2}\\p{Sc})?"
-            + "(?<number>\\d[\\d.,']{0,23})(?:YEN|(?:EURO|DOLLAR|POUND|FRANC)S?|(?<after>[A-Z]{3})|\\p{Sc})?");
     // An order number as a customer writes it: 20377, #20377, order 20377.
     private static final Pattern ORDER_NUMBER = Pattern.compile("(?:\\p{L}+[.:]?\\h+){0,2}#?(\\d{1,20})");
     private static final Pattern ID_ENDING_IN_DIGITS = Pattern.compile("(.*\\D)?(\\d+)");
     private static final int PREFIX_SAMPLE_SIZE = 200;
     private static final int MAX_PREFIXES = 10;
-    private static final Pattern WHOLE_NUMBER = Pattern.compile("\\d+|\\d{1,3}([.,']\\d{2,3})*[.,']\\d{3}");
-
-    private static final Map<Integer, List<String>> CURRENCIES_BY_DECIMALS = Currency.getAvailableCurrencies().stream()
-            .collect(Collectors.groupingBy(
-                    currency -> Math.max(0, currency.getDefaultFractionDigits()),
-                    Collectors.mapping(Currency::getCurrencyCode, Collectors.toList())));
 
     static SearchText of(DSLContext sql, String text, List<String> metadataFields) {
         Set<String> ids = possibleIds(sql, text);
@@ -79,7 +68,7 @@ record SearchText(List<Range> ranges, Condition matches) {
                             .where(METADATA_INDEX.JOB_ID.eq(REFUND_JOBS.ID), ofEntry))
                     .gt(0));
         }
-        for (Amount amount : possibleAmounts(text)) {
+        for (SearchedAmount amount : SearchedAmount.readingsOf(text)) {
             Condition ofAmount = REFUND_JOBS.AMOUNT_MINOR.eq(amount.minor());
             ranges.add(new Range("ix_refund_jobs_amount", ofAmount));
             matches.add(ofAmount.and(REFUND_JOBS.CURRENCY.in(amount.currencies())));
@@ -215,44 +204,6 @@ record SearchText(List<Range> ranges, Condition matches) {
 
     private static Select<Record1<Long>> selectRefundIds(Condition which) {
         return DSL.select(REFUND_JOBS.ID).from(REFUND_JOBS).where(which);
-    }
-
-    private record Amount(long minor, List<String> currencies) {}
-
-    /** The amounts that the text may mean, in minor units. For example, "15" is 1500 in EUR and 15 in JPY. */
-    private static List<Amount> possibleAmounts(String text) {
-        Matcher typed = AMOUNT.matcher(withoutBlanks(text).toUpperCase(Locale.ROOT));
-        if (!typed.matches()) {
-            return List.of();
-        }
-        String code = typed.group("before") == null ? typed.group("after") : typed.group("before");
-        List<Amount> amounts = new ArrayList<>();
-        for (BigDecimal number : possibleNumbers(typed.group("number"))) {
-            CURRENCIES_BY_DECIMALS.forEach((decimals, currencies) -> {
-                BigDecimal minor = number.movePointRight(decimals).stripTrailingZeros();
-                if (minor.scale() <= 0
-                        && minor.compareTo(BigDecimal.valueOf(Money.MAX_MINOR)) <= 0
-                        && (code == null || currencies.contains(code))) {
-                    amounts.add(new Amount(minor.longValueExact(), code == null ? currencies : List.of(code)));
-                }
-            });
-        }
-        return amounts;
-    }
-
-    /** The numbers that the digits may mean. Countries use point and comma differently, so "1,500" is 1500 or 1.5. */
-    private static List<BigDecimal> possibleNumbers(String digits) {
-        int last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
-        Stream<String> whole = WHOLE_NUMBER.matcher(digits).matches() ? Stream.of(digitsOnly(digits)) : Stream.empty();
-        Stream<String> withDecimals = last > 0
-                        && WHOLE_NUMBER.matcher(digits.substring(0, last)).matches()
-                ? Stream.of(digitsOnly(digits.substring(0, last)) + "." + digitsOnly(digits.substring(last + 1)))
-                : Stream.empty();
-        return Stream.concat(whole, withDecimals).map(BigDecimal::new).toList();
-    }
-
-    private static String digitsOnly(String digits) {
-        return digits.replaceAll("\\D", "");
     }
 
     private static String withoutBlanks(String text) {

@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +70,16 @@ class RefundSearchTest {
                 INSERT INTO provider_observations (provider, provider_account, dedup_key, kind, provider_refund_id, outcome,
                     is_proof, payload, received_at, bank_reference)
                 VALUES ('ledger', 'default', 'e', 'event', 're_41', 'unknown', FALSE, '', '2026-03-01', '74012345678901234567890')""");
+        store.rows.execute("""
+                INSERT INTO payments (caller, payment_id, provider, provider_account, provider_payment_id, currency,
+                    captured_minor, created_at)
+                VALUES ('shop', 'eur', 'stripe', 'default', 'pi_a', 'EUR', 8490, '2026-03-01'),
+                    ('kiosk', 'usd', 'ledger', 'default', 'pi_b', 'USD', 8490, '2026-03-02'),
+                    ('shop', 'eur-new', 'stripe', 'default', 'pi_c', 'EUR', 8490, '2026-03-03'),
+                    ('shop', 'twd', 'stripe', 'default', 'pi_d', 'TWD', 128000, '2026-03-03'),
+                    ('shop', 'jpy', 'stripe', 'default', 'pi_e', 'JPY', 1280, '2026-03-02'),
+                    ('shop', 'kwd', 'stripe', 'default', 'pi_f', 'KWD', 1280, '2026-03-01'),
+                    ('shop', 'small', 'stripe', 'default', 'pi_g', 'EUR', 128, '2026-03-01')""");
         index("email", "Jane@example.com", "operation_key = 'r-41'");
         index("note", "unsearchable", "operation_key = 'r-41'");
         index("channel", "web", "id % 4 = 0");
@@ -137,6 +148,46 @@ class RefundSearchTest {
         assertThat(search.paymentsMatchingText("pi_kioskpay-3"))
                 .singleElement()
                 .satisfies(found -> assertThat(found.payment().caller().value()).isEqualTo("kiosk"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            84.90      | eur-new usd eur
+            84,9       | eur-new usd eur
+            $84.90     | eur-new usd eur
+            ８４．９０ | eur-new usd eur
+            €84.90     | eur-new eur
+            84.90 eur  | eur-new eur
+            US$ 84.90  | usd
+            1,280      | twd jpy kwd
+            1280       | twd jpy
+            1280元     | twd jpy
+            NT$1,280   | twd
+            NTD 1280   | twd
+            1280 JPY   | jpy
+            8490       | ''
+            order 1280 | ''
+            """)
+    void payments_are_found_by_amount(String text, String ids) {
+        assertThat(paymentsOfAmount(text(text), 10)).isEqualTo(ids);
+    }
+
+    @Test
+    void payments_of_an_amount_are_filtered_and_limited() {
+        assertThat(paymentsOfAmount(text("84.90"), 2)).isEqualTo("eur-new usd");
+        assertThat(Stream.of(
+                        new RefundFilter("84.90", Set.of(), "ledger", null, null, false, null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, "kiosk", null, false, null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, null, "USD", false, null, null, Ids.ANY),
+                        new RefundFilter("84.90", Set.of(), null, null, null, false, SECOND_DAY, THIRD_DAY, Ids.ANY)))
+                .extracting(filter -> paymentsOfAmount(filter, 1))
+                .containsOnly("usd");
+    }
+
+    private static String paymentsOfAmount(RefundFilter filter, int limit) {
+        return search.paymentsOfAmount(filter, limit).stream()
+                .map(found -> found.stored().payment().paymentId())
+                .collect(Collectors.joining(" "));
     }
 
     @Test

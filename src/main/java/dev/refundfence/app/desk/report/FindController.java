@@ -18,6 +18,7 @@ import dev.refundfence.engine.report.RefundFilter;
 import dev.refundfence.engine.report.RefundFilter.Ids;
 import dev.refundfence.engine.report.RefundQueries.RefundWithExtras;
 import dev.refundfence.engine.report.RefundSearch;
+import dev.refundfence.engine.report.RefundSearch.FoundPayment;
 import dev.refundfence.engine.report.RefundSearch.Sum;
 import dev.refundfence.refund.RefundState;
 import jakarta.servlet.http.HttpServletResponse;
@@ -52,6 +53,7 @@ public class FindController {
 
     private static final String PATH = "/desk/find";
     private static final int PAGE_SIZE = 50;
+    private static final int MAX_PAYMENTS_OF_AMOUNT = 20;
     private static final List<String> FILTER_NAMES = List.of(
             "q",
             "search",
@@ -164,13 +166,18 @@ public class FindController {
         RefundSearch.Page page = search.page(filter, after, PAGE_SIZE);
         PageCursor next = page.next();
         List<StoredPayment> payments = text == null || after != null ? List.of() : search.paymentsMatchingText(text);
+        // One extra payment shows whether there are more.
+        List<FoundPayment> ofAmount =
+                after != null ? List.of() : search.paymentsOfAmount(filter, MAX_PAYMENTS_OF_AMOUNT + 1);
         List<RefundDetails.Refund> refunds =
                 page.items().stream().map(RefundWithExtras::refund).toList();
         LineSearch.Matches matches =
                 text == null || after != null ? LineSearch.Matches.NONE : lines.search(text, search.possibleIds(text));
         List<FoundLine> otherLines = withoutListedRefunds(matches.lines(), refunds);
         boolean isOnlyText = given.with("zone", "").values().keySet().equals(Set.of("search"));
-        String onlyMatch = isOnlyText && next == null && matches.isComplete()
+        // An amount does not identify an order, and 12800 can be both an order number and a price. So the operator
+        // chooses.
+        String onlyMatch = isOnlyText && next == null && matches.isComplete() && ofAmount.isEmpty()
                 ? linkToOnlyMatch(payments, refunds, otherLines, user)
                 : null;
         if (onlyMatch != null) {
@@ -184,6 +191,10 @@ public class FindController {
                         text != null && MAY_BE_PROVIDER_ID.matcher(text).matches() ? text : null)
                 .addAttribute("metadataFields", search.metadataFields())
                 .addAttribute("payments", payments)
+                .addAttribute(
+                        "ofAmount",
+                        ofAmount.stream().limit(MAX_PAYMENTS_OF_AMOUNT).toList())
+                .addAttribute("hasAllOfAmount", ofAmount.size() <= MAX_PAYMENTS_OF_AMOUNT)
                 .addAttribute("days", days)
                 .addAttribute("givenBack", filter.paidOnly())
                 .addAttribute("shortcuts", periodLinks(user))

@@ -139,6 +139,19 @@ class DeskFindIT {
     }
 
     @Test
+    void order_is_found_by_what_the_customer_paid() {
+        shop.capture("order-7740", 8_490, "EUR");
+        shop.capture("order-7741", 8_490, "USD");
+        shop.capture("order-7742", 8_490, "EUR");
+
+        assertThat(viewer.open("/desk").search("84,90").assertAccessible().text())
+                .containsSubsequence("Payments of this amount", "order-7742", "order-7741", "order-7740")
+                .doesNotContain("No order or refund matches");
+        assertThat(viewer.open("/desk").search("€84.90").text()).doesNotContain("order-7741");
+        assertThat(viewer.follow("order-7740").text()).contains("Payment order-7740", "€84.90");
+    }
+
+    @Test
     void what_was_given_back_yesterday_is_one_click_and_its_export_has_the_same_refunds() throws IOException {
         LocalDate before = LocalDate.now(TAIPEI).minusDays(1);
         String address = viewer.open("/desk/find").page.getByText("Yesterday").getAttribute("href");

@@ -11,7 +11,9 @@ import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.refund.ValidRefundRequest;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,30 @@ class FindPagesTest {
         assertThat(search(payment + "@Example.com").text()).contains(key, "What you can tell the customer");
         assertThat(search("ch_unknown").select("a[href$=provider?id=ch_unknown]"))
                 .hasSize(1);
+    }
+
+    @Test
+    void order_number_opens_the_order_unless_it_is_also_a_price() {
+        var at = new Payment.ProviderRef(StoreFixture.LEDGER, StoreFixture.ACCOUNT, "debit-912800");
+        store.paymentIntake.register(new Payment(StoreFixture.SHOP, "912800", at, new Money(500, "EUR")));
+        assertThat(search("912800").select("h1").text()).isEqualTo("Payment 912800");
+
+        String inYen = store.payment(912_800, "JPY");
+
+        assertThat(search("912800").text()).containsSubsequence("Payment 912800", "Payments of this amount", inYen);
+        assertThat(search("#912800").select("h1").text()).isEqualTo("Payment 912800");
+    }
+
+    @Test
+    void common_amount_lists_the_newest_payments() {
+        List<String> ids =
+                Stream.generate(() -> store.payment(73_190, "EUR")).limit(21).toList();
+
+        Page found = search("731.90");
+
+        assertThat(found.select(".found a").eachText())
+                .isEqualTo(ids.subList(1, 21).reversed());
+        assertThat(found.text()).contains("Only the newest 20");
     }
 
     @Test
