@@ -11,15 +11,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.select.Elements;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /** An operator's session at the desk. Like a browser, it sends the hidden fields of the page that was read. */
 public final class DeskClient {
@@ -94,18 +94,21 @@ public final class DeskClient {
             return select("input[type=radio]").eachAttr("value");
         }
 
-        /** Sends the form of this action, even if the page has none. {@code typed}: names and values in turn. */
+        /** Sends the form of this action, even if the page has none. {@code typed}: names and values in turn; a name may repeat. */
         public Page send(String action, String... typed) {
-            Map<String, String> fields = new HashMap<>();
-            fields.put("_csrf", html.expectFirst("input[name=_csrf]").val());
+            MultiValueMap<String, String> fields = new LinkedMultiValueMap<>();
+            fields.set("_csrf", html.expectFirst("input[name=_csrf]").val());
             html.getElementsByAttributeValue("action", action)
                     .select("input[type=hidden]")
-                    .forEach(field -> fields.put(field.attr("name"), field.val()));
+                    .forEach(field -> fields.set(field.attr("name"), field.val()));
+            MultiValueMap<String, String> entered = new LinkedMultiValueMap<>();
             for (int i = 0; i < typed.length; i += 2) {
-                fields.put(typed[i], typed[i + 1]);
+                entered.add(typed[i], typed[i + 1]);
             }
+            fields.putAll(entered);
             String body = fields.entrySet().stream()
-                    .map(field -> field.getKey() + "=" + CurrentUser.encode(field.getValue()))
+                    .flatMap(field ->
+                            field.getValue().stream().map(value -> field.getKey() + "=" + CurrentUser.encode(value)))
                     .collect(Collectors.joining("&"));
             return call(HttpRequest.newBuilder(URI.create(address + action))
                     .header("Content-Type", "application/x-www-form-urlencoded")

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Support's five usual errands in a real browser. Each begins in the inbox, uses only what the pages offer, and prints its clicks and
+ * Support's usual errands in a real browser. Each begins in the inbox, uses only what the pages offer, and prints its clicks and
  * people. Typing is no click, and a search is counted apart.
  */
 @EndToEndTest
@@ -133,6 +133,38 @@ class DeskErrandsIT {
         assertEffort("settle twenty equal reviews", 7, 2);
         keys.forEach(key -> scene.shop.awaitState(key, "succeeded"));
         assertThat(keys).allSatisfy(key -> assertThat(scene.moved(key)).containsExactly(8990L, 8990L));
+    }
+
+    @Test
+    void book_twenty_wrong_amounts() {
+        List<String> keys =
+                IntStream.range(0, 20).mapToObj(i -> "return-" + (19100 + i)).toList();
+        keys.forEach(key -> scene.wrongAmount(key, new Money(3_000 + 100 * keys.indexOf(key), "EUR"), "Too small"));
+
+        ann.open("/desk")
+                .follow("Decide together for “Provider reports another amount")
+                .activate(ann.page.locator(".selection a").first());
+        assertThat(ann.assertAccessible().text()).contains("To book: €30.01", "To book: €49.01", "€0.01 more");
+        assertThat(decide(ann, "It was paid", "Decide the selected")).contains("20 of 20 saved");
+        scene.shop.awaitState(keys.getFirst(), "manual_review");
+        bob.open("/desk")
+                .follow("Approve together for “Decision waits")
+                .activate(bob.page.locator(".selection a").first());
+        assertThat(bob.assertAccessible().text()).contains("To book: €30.01");
+        assertThat(bob.press("Approve the selected").assertAccessible().text()).contains("20 of 20 saved");
+
+        assertEffort("book twenty wrong amounts", 7, 2);
+        for (String key : keys) {
+            long requested = 3_000 + 100 * keys.indexOf(key);
+            scene.shop.awaitState(key, "succeeded");
+            assertThat(scene.moved(key)).containsExactly(requested);
+            assertThat(scene.sql()
+                            .sql("SELECT moved_minor FROM refund_jobs WHERE caller = 'web-shop' AND operation_key = ?")
+                            .param(key)
+                            .query(Long.class)
+                            .single())
+                    .isEqualTo(requested + 1);
+        }
     }
 
     @Test

@@ -404,9 +404,7 @@ public final class Resolutions {
                     "the provider is not configured here: set or enable refunds.providers."
                             + facts.payment().provider());
         }
-        if (mode == DecisionMode.BULK
-                && (!resolution.isAllowedInBulk()
-                        || (resolution == Resolution.CONFIRM_NOTHING_MOVED && rules.stuckPendingOutflow() != null))) {
+        if (mode == DecisionMode.BULK && !rules.isAllowedInBulk(resolution, details.details())) {
             return new Refused(
                     Obstacle.NOT_IN_BULK,
                     resolution.word() + " is not allowed in bulk here: decide this refund by itself");

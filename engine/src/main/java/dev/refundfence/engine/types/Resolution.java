@@ -54,12 +54,14 @@ public enum Resolution implements LowerCaseEnum {
         };
     }
 
-    /** Whether one request may apply it to many refunds. The other resolutions depend on the facts of a single refund. */
+    /** Whether one request may apply it to many refunds. {@code ResolutionRules} excludes the refunds that need a closer look. */
     public boolean isAllowedInBulk() {
         return this == LOOK_UP_AGAIN
                 || this == SEND_AGAIN
                 || this == SEND_WITHOUT_REVERSAL
+                || this == ALREADY_PAID
                 || this == BOTH_OWED
+                || this == CONFIRM_SUCCEEDED
                 || this == CONFIRM_NOTHING_MOVED;
     }
 }

@@ -200,6 +200,34 @@ class ProposalsTest {
                 .isEqualTo(Obstacle.NOT_IN_BULK);
     }
 
+    @Test
+    void bulk_books_only_the_proven_payout() {
+        long proven = desk.provenWrongAmount(1_400);
+        long unproven = desk.wrongAmount(1_400);
+
+        assertThat(List.of(
+                        booking(proven, "pr-other", 1_400),
+                        booking(proven, "pr-" + proven, 1_500),
+                        booking(unproven, "pr-" + unproven, 1_400)))
+                .extracting(proposal -> obstacle(store.resolutions.propose(proposal, DecisionMode.BULK)))
+                .containsOnly(Obstacle.NOT_IN_BULK);
+        assertThat(store.resolutions.propose(booking(proven, "pr-" + proven, 1_400), DecisionMode.BULK))
+                .isInstanceOf(AwaitingApproval.class);
+    }
+
+    private Proposal booking(long refund, String providerRefundId, long minor) {
+        return store.proposal(refund, CONFIRM_SUCCEEDED, Details.forConfirmSucceeded(providerRefundId, minor));
+    }
+
+    @Test
+    void already_paid_is_not_decided_in_bulk_beside_another_open_refund() {
+        desk.inReview(desk.paymentOf(job));
+        desk.outside(desk.paymentOf(job), 1_500, true);
+
+        assertThat(obstacle(store.resolutions.propose(desk.proposal(job, Resolution.ALREADY_PAID), DecisionMode.BULK)))
+                .isEqualTo(Obstacle.NOT_IN_BULK);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"ann", "bob"})
     void rejected_or_withdrawn_proposal_is_never_applied(String operator) {

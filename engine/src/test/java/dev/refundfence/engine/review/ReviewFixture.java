@@ -4,9 +4,11 @@ import static dev.refundfence.engine.types.Resolution.CONFIRM_SUCCEEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
+import dev.refundfence.core.NextAction;
 import dev.refundfence.engine.Reports;
 import dev.refundfence.engine.StoreFixture;
 import dev.refundfence.engine.books.Payment;
+import dev.refundfence.engine.fence.rules.CallResult;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.report.ConsistencyCheck;
 import dev.refundfence.engine.report.WorkList;
@@ -25,8 +27,11 @@ import dev.refundfence.engine.review.rules.Subject;
 import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.ProviderEvent;
+import dev.refundfence.provider.ProviderOutcome.Mismatch;
+import dev.refundfence.provider.ProviderOutcome.Pending;
 import dev.refundfence.provider.Reply;
 import dev.refundfence.provider.ReportedRefund;
+import dev.refundfence.refund.Fence;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -52,6 +57,40 @@ public record ReviewFixture(StoreFixture store) {
         long job = inReview();
         report(store.rows.job(job).getProviderKey(), paymentOf(job), "pr-" + job, minor, true, null);
         return store.toReview(store.claimed(job)).jobId();
+    }
+
+    /** A refund of 15.00 EUR in review, because the response to its send had this amount. No lookup has confirmed that yet. */
+    public long wrongAmount(long minor) {
+        Fence fence = store.sending();
+        long job = fence.jobId();
+        var reply = new Reply("succeeded", new Money(minor, "EUR"), "{}", "pr-" + job, null);
+        store.calls.store(new CallResult(store.rows.key(job), fence, NextAction.SEND, new Mismatch("amount"), reply));
+        store.writes.write(fence);
+        return job;
+    }
+
+    /** A refund of 15.00 EUR in review, which the provider has accepted, and then proven with this amount by a webhook, as Adyen does. */
+    public long provenWrongAmount(long minor, ReportedRefund.Status status) {
+        Fence sent = store.sending();
+        long job = sent.jobId();
+        store.answered(sent, NextAction.SEND, new Pending("pr-" + job, "received"));
+        store.writes.write(sent);
+        var refund =
+                new ReportedRefund("pr-" + job, List.of("debit-" + paymentOf(job)), new Money(minor, "EUR"), status);
+        var event = new ProviderEvent(
+                UUID.randomUUID().toString(),
+                new ProviderEvent.RefundRef(store.rows.job(job).getProviderKey(), "pr-" + job),
+                send -> new Mismatch("amount"),
+                new Reply(status.word(), refund.amount(), "{}"),
+                refund);
+        new EvidenceInbox(store.transactions)
+                .store(Reports.webhooks(StoreFixture.LEDGER, StoreFixture.ACCOUNT, true), event);
+        store.conclude(store.claimed(job), NextAction.RECONCILE, new Mismatch("amount"));
+        return job;
+    }
+
+    public long provenWrongAmount(long minor) {
+        return provenWrongAmount(minor, ReportedRefund.Status.SUCCEEDED);
     }
 
     /** A refund that was declined long ago. */

@@ -16,6 +16,7 @@ import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.RefundDetails.ResolutionRow;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.BookingRules;
 import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.types.BatchState;
 import dev.refundfence.engine.types.CaseReason;
@@ -187,17 +188,9 @@ public record RefundViewModel(
                                 : "possible_duplicate|exceeds_refundable");
     }
 
-    /**
-     * The one payout that the provider itself has confirmed for this refund, as paid or pending; null if there is none, or if more money
-     * counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
-     */
+    /** See {@link BookingRules#provenPayout}. */
     public @Nullable Outflow provenPayout() {
-        return unreversedOutflows(OutflowKind.REFUND).count() != 1
-                ? null
-                : uncontradictedConfirmedPayouts()
-                        .filter(own -> own.status().proven() != null)
-                        .findFirst()
-                        .orElse(null);
+        return BookingRules.provenPayout(unreversedOutflows(OutflowKind.REFUND).toList());
     }
 
     /** Whether the refund is a possible duplicate only because of money that is not confirmed, so that it is too early to answer. */

@@ -13,6 +13,7 @@ import dev.refundfence.core.Money;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.batch.LineSearch;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
@@ -142,7 +143,7 @@ public final class BulkForms {
      * @param link the address of the entry's page; empty if it has none
      * @param warning what to check before deciding, or empty; a row with a warning is not ticked in advance
      * @param english why the refund needs review, in detail; may be empty
-     * @param externalMoney the lines that describe the money that the decision is about; a row that has any is ticked only when the user
+     * @param moneyLines the lines that describe the money that the decision is about; a row that has any is ticked only when the user
      *     selects it or all
      */
     public record Row(
@@ -154,27 +155,21 @@ public final class BulkForms {
             Instant since,
             String warning,
             String english,
-            List<String> externalMoney) {
+            List<String> moneyLines) {
 
         public Row(String value, String name, String link, String detail, @Nullable Money amount, Instant since) {
             this(value, name, link, detail, amount, since, "", "", List.of());
         }
 
-        Row withFacts(String warning, String english, List<String> externalMoney) {
-            return new Row(value, name, link, detail, amount, since, warning, english, externalMoney);
+        Row withFacts(String warning, String english, List<String> moneyLines) {
+            return new Row(value, name, link, detail, amount, since, warning, english, moneyLines);
         }
 
         // Estimates the row's size in the page. The markup around its texts takes less than 600 bytes.
         private int estimatedHtmlBytes() {
             return 600
                     + HtmlUtils.htmlEscape(
-                                    value
-                                            + name
-                                            + name
-                                            + link
-                                            + detail
-                                            + english
-                                            + String.join("<p></p>", externalMoney),
+                                    value + name + name + link + detail + english + String.join("<p></p>", moneyLines),
                                     "UTF-8")
                             .getBytes(StandardCharsets.UTF_8)
                             .length;
@@ -244,14 +239,16 @@ public final class BulkForms {
                 .filter(item -> reviewStates.containsKey(item.subject()))
                 .toList();
         RefundNames names = RefundNames.ofInboxEntries(lines, items);
-        boolean isPossibleDuplicate = cause.equals(ReviewReason.POSSIBLE_DUPLICATE.word());
+        boolean isAboutExternalMoney = isOffered(Resolution.ALREADY_PAID, cause);
         Map<Subject, String> details = pendingReasons(items);
         List<Row> rows = new ArrayList<>();
         Set<Resolution> offered = EnumSet.noneOf(Resolution.class);
         for (OpenReview item : items) {
             ReviewState reviewState = Objects.requireNonNull(reviewStates.get(item.subject()));
             reviewState.offered().forEach(choice -> offered.add(choice.resolution()));
-            List<String> external = isPossibleDuplicate ? externalMoney(item, reviewState, user) : List.of();
+            List<String> money = isAboutExternalMoney
+                    ? externalMoney(item, reviewState, true, user)
+                    : wrongAmount(item, reviewState, user);
             rows.add(row(
                             item.caller() + "/" + item.operationKey() + "/" + reviewState.version(),
                             item,
@@ -259,16 +256,59 @@ public final class BulkForms {
                             item.caller() + " · " + Labels.provider(item.provider()),
                             user)
                     .withFacts(
-                            warning(reviewState, external),
-                            external.isEmpty() ? details.getOrDefault(item.subject(), "") : "",
-                            external));
+                            isWrongAmount(item) && money.isEmpty()
+                                    ? message("many.no_amount")
+                                    : warning(item, reviewState, money),
+                            money.isEmpty() ? details.getOrDefault(item.subject(), "") : "",
+                            money));
         }
         List<Choice> choices = offered.stream()
-                .filter(Resolution::isAllowedInBulk)
-                .filter(offer -> offer != Resolution.BOTH_OWED || isPossibleDuplicate)
+                .filter(offer -> isOffered(offer, cause))
                 .map(offer -> new Choice(offer, offer != Resolution.LOOK_UP_AGAIN, null))
                 .toList();
         return new BulkForm("decide", rows, RefundChoices.answersFirst(choices, answersTo(cause)));
+    }
+
+    /** A decision about particular money is offered only for the causes whose rows list that money. */
+    private static boolean isOffered(Resolution resolution, String cause) {
+        return switch (resolution) {
+            case ALREADY_PAID, BOTH_OWED -> answersTo(cause).contains(resolution);
+            case CONFIRM_SUCCEEDED -> cause.equals(ReviewReason.AMOUNT_MISMATCH.word());
+            default -> resolution.isAllowedInBulk();
+        };
+    }
+
+    /** The answers to this cause's question that the form does not offer. */
+    static List<Resolution> answersForOwnPage(String cause) {
+        return answersTo(cause).stream()
+                .filter(answer -> !isOffered(answer, cause))
+                .toList();
+    }
+
+    private static boolean isWrongAmount(OpenReview item) {
+        return item.reason().equals(ReviewReason.AMOUNT_MISMATCH.word());
+    }
+
+    /** What a booking records, and the provider's refund that it names. Empty unless the provider has confirmed another amount. */
+    private static List<String> wrongAmount(OpenReview item, ReviewState state, CurrentUser user) {
+        OutflowEntry entry = state.wrongAmountPayout();
+        if (entry == null) {
+            return List.of();
+        }
+        Outflow payout = entry.outflow();
+        Money paid = Objects.requireNonNull(payout.amount());
+        String amount = user.money(paid.minor(), paid.currency());
+        String difference = user.money(Math.abs(paid.minor() - item.amountMinor()), item.currency());
+        String booking;
+        if (!paid.currency().equals(item.currency())) {
+            booking = message("many.book_other_currency", amount);
+        } else if (paid.minor() > item.amountMinor()) {
+            booking = message("many.book_more", amount, difference);
+        } else {
+            booking = message("many.book_less", amount, difference);
+        }
+        String status = payout.isPending() ? message("outcome.pending") : message("outcome.succeeded");
+        return List.of(booking, payout.hasProviderRefundId() ? payout.reference() + " · " + status : status);
     }
 
     private Map<Subject, String> pendingReasons(List<OpenReview> items) {
@@ -282,8 +322,13 @@ public final class BulkForms {
         return reasons;
     }
 
-    /** The sum of the refund's external money, and then its parts, the largest outflow first. Empty if none is confirmed. */
-    private static List<String> externalMoney(OpenReview item, ReviewState state, CurrentUser user) {
+    /**
+     * The sum of the refund's external money, and then its parts, the largest outflow first. Empty if none is confirmed.
+     *
+     * @param withShortfall whether to add what "Already paid" would leave unpaid
+     */
+    private static List<String> externalMoney(
+            OpenReview item, ReviewState state, boolean withShortfall, CurrentUser user) {
         ReviewState.ExternalMoney external = state.external();
         if (external.minor() == 0) {
             return List.of();
@@ -301,6 +346,9 @@ public final class BulkForms {
         if (parts.size() > MAX_EXTERNAL_LISTED) {
             lines.add(message("external.more", parts.size() - MAX_EXTERNAL_LISTED));
         }
+        if (withShortfall && state.shortfallMinor() > 0) {
+            lines.add(message("many.shortfall", user.money(state.shortfallMinor(), item.currency())));
+        }
         return lines;
     }
 
@@ -317,11 +365,13 @@ public final class BulkForms {
         List<Row> rows = new ArrayList<>();
         for (ProposalSummary proposal : reviews.proposals(List.copyOf(items.keySet()))) {
             Resolution resolution = LowerCaseEnum.parse(Resolution.class, proposal.resolution());
-            boolean needsOwnPage = !resolution.isAllowedInBulk();
+            OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
+            ReviewState state = reviewStates.get(item.subject());
+            boolean needsOwnPage = !resolution.isAllowedInBulk()
+                    || (resolution == Resolution.CONFIRM_SUCCEEDED && !booksWrongAmountPayout(proposal, state));
             String value = needsOwnPage || proposal.proposedBy().equalsIgnoreCase(user.name())
                     ? ""
                     : proposal.id() + "/" + proposal.effect();
-            OpenReview item = Objects.requireNonNull(items.get(proposal.id()));
             String detail = message(
                     "many.proposal",
                     message("cause." + item.reason()),
@@ -335,33 +385,69 @@ public final class BulkForms {
                     proposal.proposedBy(),
                     proposal.reason(),
                     proposal.evidence());
-            ReviewState state = reviewStates.get(item.subject());
-            List<String> external =
-                    state != null && resolution == Resolution.BOTH_OWED ? externalMoney(item, state, user) : List.of();
+            List<String> money =
+                    state == null || needsOwnPage ? List.of() : moneyLinesOfProposal(item, resolution, state, user);
             String warning =
-                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, external);
-            rows.add(row(value, item, names, detail, user).withFacts(warning, "", external));
+                    needsOwnPage ? message("many.open_to_approve") : approverWarning(item, resolution, state, money);
+            rows.add(row(value, item, names, detail, user).withFacts(warning, "", money));
         }
         return rows;
     }
 
+    private static boolean booksWrongAmountPayout(ProposalSummary proposal, @Nullable ReviewState state) {
+        OutflowEntry payout = state == null ? null : state.wrongAmountPayout();
+        return payout != null
+                && payout.outflow().reference().equals(proposal.providerRefundId())
+                && new Money(
+                                Objects.requireNonNull(proposal.effectMinor()),
+                                Objects.requireNonNull(proposal.effectCurrency()))
+                        .equals(payout.outflow().amount());
+    }
+
+    private static List<String> moneyLinesOfProposal(
+            OpenReview item, Resolution resolution, ReviewState state, CurrentUser user) {
+        return switch (resolution) {
+            case CONFIRM_SUCCEEDED -> wrongAmount(item, state, user);
+            case ALREADY_PAID -> externalMoney(item, state, true, user);
+            case BOTH_OWED -> externalMoney(item, state, false, user);
+            default -> exceedsRefundable(item) ? externalMoney(item, state, false, user) : List.of();
+        };
+    }
+
+    private static boolean exceedsRefundable(OpenReview item) {
+        return item.reason().equals(ReviewReason.EXCEEDS_REFUNDABLE.word());
+    }
+
     private static String approverWarning(
-            OpenReview item, Resolution resolution, @Nullable ReviewState state, List<String> externalMoney) {
+            OpenReview item, Resolution resolution, @Nullable ReviewState state, List<String> moneyLines) {
         if (resolution == Resolution.CONFIRM_NOTHING_MOVED
                 && CAUSES_WHERE_PROVIDER_MAY_HAVE_PAID.contains(item.reason())) {
             return message("many.may_be_paid");
         }
-        return state == null ? message("many.other_refunds") : warning(state, externalMoney);
+        return state == null ? message("many.other_refunds") : warning(item, state, moneyLines);
     }
 
-    /** A row that lists its external money needs no general warning about it. */
-    private static String warning(ReviewState state, List<String> externalMoney) {
+    private static String warning(OpenReview item, ReviewState state, List<String> moneyLines) {
         if (state.disputed()) {
             return message("many.disputed");
         }
-        return externalMoney.isEmpty() && !state.otherMoney().equals(OtherMoney.NONE)
-                ? message("many.other_refunds")
-                : "";
+        return hasUnlistedMoney(item, state, moneyLines) ? message("many.other_refunds") : "";
+    }
+
+    /** Whether the payment has other money that matters for the decision, and that the row does not list. */
+    private static boolean hasUnlistedMoney(OpenReview item, ReviewState state, List<String> moneyLines) {
+        OtherMoney other = state.otherMoney();
+        if (moneyLines.isEmpty()) {
+            return !other.equals(OtherMoney.NONE);
+        }
+        OutflowEntry payout = state.wrongAmountPayout();
+        if (payout != null) {
+            // If the provider has paid 30.01 for 30.00, the balance has the extra 0.01 as money given back elsewhere.
+            long overpaidMinor = Math.max(0, payout.countedMinor() - item.amountMinor());
+            return other.refundsMinor() > 0 || other.outsideMinor() > overpaidMinor;
+        }
+        // The shop's own other refunds are not external money, but they compete for what is left.
+        return exceedsRefundable(item) && other.refundsMinor() > 0;
     }
 
     private List<Row> unmatchedReportRows() {

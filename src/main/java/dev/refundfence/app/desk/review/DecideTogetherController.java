@@ -12,17 +12,22 @@ import dev.refundfence.app.desk.page.Notice;
 import dev.refundfence.app.desk.refund.DecisionForm;
 import dev.refundfence.app.desk.refund.RefundViewModels;
 import dev.refundfence.app.operator.CallerScoped;
+import dev.refundfence.app.operator.OperatorProblem;
 import dev.refundfence.app.operator.ResolutionBody;
 import dev.refundfence.app.operator.ReviewService;
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.core.OperationKey;
 import dev.refundfence.core.RefundKey;
 import dev.refundfence.engine.books.outbox.UndeliveredEvents;
+import dev.refundfence.engine.books.rules.PaymentBooks.OutflowEntry;
 import dev.refundfence.engine.report.RefundDetails.Refund;
 import dev.refundfence.engine.report.WorkList;
 import dev.refundfence.engine.review.Reviews;
 import dev.refundfence.engine.review.Reviews.OpenReview;
+import dev.refundfence.engine.review.rules.ReviewState;
 import dev.refundfence.engine.review.rules.Subject;
+import dev.refundfence.engine.types.Resolution;
 import dev.refundfence.http.ProblemException;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -154,7 +159,7 @@ class DecideTogetherController {
             CurrentUser user) {
         return formPage(new Form(cause, batch, List.of(only), "", "", ""), user)
                 .addObject("all", !Boolean.FALSE.equals(all) && only.isEmpty())
-                .addObject("withExternalMoney", Boolean.TRUE.equals(all));
+                .addObject("withMoneyLines", Boolean.TRUE.equals(all));
     }
 
     @PostMapping("/desk/many/decide")
@@ -178,11 +183,36 @@ class DecideTogetherController {
     private Result decideOne(MatchResult refund, Form form, CurrentUser user) {
         return tryDecision(refund.group(1), refund.group(2), user, () -> {
             RefundKey key = RefundViewModels.parseKey(refund.group(1), refund.group(2));
-            return service.applyOrPropose(
-                    new Subject.OfRefund(key),
-                    ResolutionBody.withoutDetails(form.resolution(), refund.group(3), form.evidence(), form.reason()),
-                    user.name());
+            Subject subject = new Subject.OfRefund(key);
+            String version = refund.group(3);
+            ResolutionBody body = form.resolution().equals(Resolution.CONFIRM_SUCCEEDED.word())
+                    ? bookingOf(service.reviewStateOrThrow(subject), version, form)
+                    : ResolutionBody.withoutDetails(form.resolution(), version, form.evidence(), form.reason());
+            return service.applyOrPropose(subject, body, user.name());
         });
+    }
+
+    /** Books the refund's own id and amount. They are those that the page showed, or else {@code seenVersion} no longer matches. */
+    private static ResolutionBody bookingOf(ReviewState state, String seenVersion, Form form) {
+        OutflowEntry payout = state.wrongAmountPayout();
+        if (payout == null) {
+            throw new ProblemException(
+                    state.version().equals(seenVersion) ? OperatorProblem.NOT_IN_BULK : OperatorProblem.REVIEW_CHANGED,
+                    "the provider has not confirmed another amount for this refund: decide it by itself");
+        }
+        Money paid = Objects.requireNonNull(payout.outflow().amount());
+        return new ResolutionBody(
+                form.resolution(),
+                seenVersion,
+                form.evidence(),
+                form.reason(),
+                payout.outflow().reference(),
+                paid.minor(),
+                paid.currency(),
+                null,
+                null,
+                null,
+                null);
     }
 
     @PostMapping("/desk/many/approve")
@@ -319,6 +349,8 @@ class DecideTogetherController {
                         forms.forCause(form.cause(), form.batch(), user),
                         "answers",
                         BulkForms.answersTo(form.cause()),
+                        "answersForOwnPage",
+                        BulkForms.answersForOwnPage(form.cause()),
                         "allowed",
                         BulkForms.isAvailableTo(form.cause(), user)));
     }

@@ -190,6 +190,7 @@ final class SampleRefund {
                 "v",
                 List.of(),
                 outflows,
+                null,
                 new ReviewState.ExternalMoney(external, List.of(), externalMinor, 0),
                 DuplicateRule.isPossibleDuplicate(externalMinor, 1500, 50),
                 Math.max(0, 1500 - externalMinor),

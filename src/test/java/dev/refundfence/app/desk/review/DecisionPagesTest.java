@@ -12,8 +12,10 @@ import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.engine.review.ReviewFixture;
 import dev.refundfence.provider.Dispute;
 import dev.refundfence.provider.PaymentHint;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.refund.Fence;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -273,7 +275,7 @@ class DecisionPagesTest {
         Page list = ann.open("/desk/many?cause=outcome_unknown");
         assertThat(list.offered()).containsExactly("send_again", "confirm_nothing_moved", "look_up_again");
 
-        assertThat(list.text()).contains("Nobody knows");
+        assertThat(list.text()).contains("Nobody knows", "For “It was paid: book it”, open");
 
         String row = list.valueStartingWith("shop/" + key + "/");
         assertThat(list.decide("/desk/many/decide", "confirm_nothing_moved", "selected", row)
@@ -296,8 +298,8 @@ class DecisionPagesTest {
                 list.valueStartingWith("shop/" + desk.key(refund).operationKey().value() + "/");
         String[] externalMoney = {"€15.00 of this payment has already gone back", "€8.00 · Refund", "€7.00 · Refund"};
 
-        assertThat(list.offered()).startsWith("both_owed");
-        assertThat(list.text()).contains(externalMoney).contains("For “Already paid”, open");
+        assertThat(list.offered()).startsWith("already_paid", "both_owed");
+        assertThat(list.text()).contains(externalMoney);
         assertThat(ticked(list)).doesNotContain(row);
         assertThat(ticked(ann.open("/desk/many?cause=possible_duplicate&all=true")))
                 .contains(row);
@@ -311,6 +313,83 @@ class DecisionPagesTest {
         assertThat(ticked(proposals)).doesNotContain(proposal);
         assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
                 .contains("Applied. On its way");
+    }
+
+    @Test
+    void wrong_amounts_are_booked_together_and_changed_ones_are_skipped() {
+        var reviews = new ReviewFixture(store);
+        long more = reviews.provenWrongAmount(1_501);
+        long less = reviews.provenWrongAmount(1_400, ReportedRefund.Status.PENDING);
+        long changesEarly = reviews.provenWrongAmount(1_600);
+        long changesLate = reviews.provenWrongAmount(1_700);
+        long unproven = reviews.wrongAmount(1_800);
+        Page list = ann.open("/desk/many?cause=amount_mismatch&all=true");
+        assertThat(list.text())
+                .contains(
+                        "To book: €15.01, which is €0.01 more than requested. pr-" + more + " · refunded",
+                        "To book: €14.00, which is €1.00 less",
+                        "pr-" + less + " · accepted, not finished yet",
+                        "has not confirmed another amount")
+                .doesNotContain("€18.00");
+        assertThat(ticked(list)).contains(row(list, more), row(list, less)).doesNotContain(row(list, unproven));
+
+        reviews.outside(desk.payment(changesEarly), 100, true);
+        String[] rows = selected(
+                Stream.of(more, less, changesEarly, changesLate, unproven).map(refund -> row(list, refund)));
+        assertThat(list.decide("/desk/many/decide", "confirm_succeeded", rows).text())
+                .contains(
+                        "3 of 5 saved",
+                        key(changesEarly) + " Not saved The facts changed",
+                        key(unproven) + " Not saved This cannot be decided together");
+        assertThat(ann.open("/desk/many?cause=amount_mismatch").text()).contains("its payment has other refunds");
+
+        Page proposals = bob.open("/desk/many?cause=proposed&all=true");
+        List<String> approvals = Stream.of(more, less, changesLate)
+                .map(refund ->
+                        proposals.valueStartingWith(store.standing(refund).proposal() + "/"))
+                .toList();
+        assertThat(ticked(proposals)).containsAll(approvals);
+        reviews.outside(desk.payment(changesLate), 100, true);
+        assertThat(proposals
+                        .send("/desk/many/approve", selected(approvals.stream()))
+                        .text())
+                .contains("2 of 3 saved", key(changesLate) + " Not saved The facts changed", "€15.01");
+        assertThat(Stream.of(more, less).map(store.rows::job))
+                .extracting(job -> job.getState().word() + " " + job.getProviderRefundId() + " " + job.getMovedMinor())
+                .containsExactly("succeeded pr-" + more + " 1501", "succeeded pr-" + less + " 1400");
+    }
+
+    @Test
+    void refund_that_exceeds_what_is_left_is_closed_in_bulk() {
+        long refund = store.accepted(store.payment(1_500, "EUR"));
+        stopByDashboardRefunds(refund, 500);
+        Page list = ann.open("/desk/many?cause=exceeds_refundable&all=true");
+        String[] money = {"€5.00 of this payment has already gone back", "“Already paid” leaves €10.00 unpaid"};
+        assertThat(list.text()).contains(money);
+        assertThat(list.offered()).startsWith("already_paid", "confirm_nothing_moved");
+        assertThat(ticked(list)).contains(row(list, refund));
+
+        list.decide("/desk/many/decide", "already_paid", "selected", row(list, refund));
+
+        Page proposals = bob.open("/desk/many?cause=proposed&all=true");
+        String proposal = proposals.valueStartingWith(store.standing(refund).proposal() + "/");
+        assertThat(proposals.text()).contains(money);
+        assertThat(ticked(proposals)).contains(proposal);
+        assertThat(proposals.send("/desk/many/approve", "selected", proposal).text())
+                .contains("1 of 1 saved");
+        assertThat(ann.open(desk.page("refund", refund)).text()).contains("€10.00 is missing");
+    }
+
+    private String key(long refund) {
+        return desk.key(refund).operationKey().value();
+    }
+
+    private String row(Page list, long refund) {
+        return list.valueStartingWith("shop/" + key(refund) + "/");
+    }
+
+    private static String[] selected(Stream<String> rows) {
+        return rows.flatMap(row -> Stream.of("selected", row)).toArray(String[]::new);
     }
 
     private long stopByDashboardRefunds(long refund, long... amounts) {

@@ -8,6 +8,7 @@ import dev.refundfence.engine.review.rules.ResolutionAnswer.Refused;
 import dev.refundfence.engine.types.CaseReason;
 import dev.refundfence.engine.types.OutflowKind;
 import dev.refundfence.engine.types.ReportSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,25 @@ public record BookingRules(DecisionFacts facts) {
                                 null,
                                 null))
                 .orElse(Details.NONE);
+    }
+
+    /**
+     * Of one refund's outflows, the payout that the provider itself has confirmed, as paid or pending. Null if there is none, or if more
+     * money counts for the refund. What only an unverified webhook, a settlement file or an operator has reported does not qualify.
+     */
+    public static @Nullable Outflow provenPayout(List<Outflow> outflowsOfRefund) {
+        List<Outflow> payouts = outflowsOfRefund.stream()
+                .filter(own -> own.kind() == OutflowKind.REFUND && own.lowersBalance())
+                .toList();
+        if (payouts.size() != 1) {
+            return null;
+        }
+        Outflow payout = payouts.getFirst();
+        return payout.isConfirmed()
+                        && payout.status().proven() != null
+                        && !payout.status().hasContradictingHint()
+                ? payout
+                : null;
     }
 
     @Nullable

@@ -108,6 +108,19 @@ public record DecisionFacts(
         return reviewed().reviewReason() == ReviewReason.POSSIBLE_DUPLICATE;
     }
 
+    /** See {@link ReviewState#wrongAmountPayout}. */
+    PaymentBooks.@Nullable OutflowEntry wrongAmountPayout() {
+        if (job == null
+                || refund().state() != RefundState.MANUAL_REVIEW
+                || job.reviewReason() != ReviewReason.AMOUNT_MISMATCH) {
+            return null;
+        }
+        Outflow payout = BookingRules.provenPayout(outflowsOfSubject());
+        return payout == null || payout.amount() == null || job.amount().equals(payout.amount())
+                ? null
+                : books.entry(payout);
+    }
+
     /** The money that is external to the refund's requester. */
     public DuplicateRule.ExternalMoney externalMoney() {
         return books.duplicateRule().externalTo(refund());
@@ -309,6 +322,7 @@ public record DecisionFacts(
                 version(),
                 choices,
                 outflowsOfSubject().stream().map(books::entry).toList(),
+                wrongAmountPayout(),
                 externalMoneyOfNextPayout(),
                 job != null && books.duplicateRule().isPossibleDuplicate(refund()),
                 job == null ? 0 : shortfallMinor(),

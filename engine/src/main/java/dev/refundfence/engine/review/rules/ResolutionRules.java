@@ -83,6 +83,27 @@ public record ResolutionRules(DecisionFacts facts, ProviderContract contract) {
         return named == null ? refusalByCurrentFacts(resolution, loaded) : named;
     }
 
+    /** Whether this decision may be proposed or approved together with others, without a look at the refund's own page. */
+    public boolean isAllowedInBulk(Resolution resolution, Details details) {
+        return switch (resolution) {
+            case CONFIRM_NOTHING_MOVED -> stuckPendingOutflow() == null;
+            case CONFIRM_SUCCEEDED -> {
+                PaymentBooks.OutflowEntry payout = facts.wrongAmountPayout();
+                yield payout != null
+                        && payout.outflow().reference().equals(details.providerRefundId())
+                        && details.movedOrRequested(facts.requestedAmount())
+                                .equals(payout.outflow().amount());
+            }
+            // Otherwise one dashboard refund of 30.00 could close two refunds of 30.00, or two refunds each other.
+            case ALREADY_PAID ->
+                facts.job() != null
+                        && facts.books().refunds().stream()
+                                .allMatch(other -> other.state().isClosed()
+                                        || other.id() == facts.reviewed().id());
+            default -> resolution.isAllowedInBulk();
+        };
+    }
+
     private Stream<Resolution> applicableResolutions() {
         return Stream.of(Resolution.values()).filter(this::isApplicable);
     }

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param version a digest of these facts, which a proposal must quote so that it is refused if they have changed
  * @param choices the resolutions that apply, the safest first
  * @param outflows the outflows that pay the refund or, for a payment, all of its outflows; the oldest first
+ * @param wrongAmountPayout in an {@code amount_mismatch} review, the {@linkplain BookingRules#provenPayout proven payout} if its amount
+ *     or currency is not the requested one; otherwise null. Only this payout can be booked in bulk
  * @param external the money that may already have paid the refund; empty if this is about a payment
  * @param possibleDuplicate whether the duplicate rule would stop a send of the refund
  * @param shortfallMinor how much of the refund the external money does not cover, and {@code already_paid} therefore leaves unpaid
@@ -28,6 +30,7 @@ public record ReviewState(
         String version,
         List<Choice> choices,
         List<PaymentBooks.OutflowEntry> outflows,
+        PaymentBooks.@Nullable OutflowEntry wrongAmountPayout,
         ExternalMoney external,
         boolean possibleDuplicate,
         long shortfallMinor,
