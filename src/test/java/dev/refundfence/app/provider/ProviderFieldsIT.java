@@ -87,6 +87,29 @@ class ProviderFieldsIT {
     }
 
     @Test
+    void reverse_transfer_is_not_dropped_for_a_separate_transfer() {
+        // A separate transfer does not show on its charge.
+        Purchase separate = Purchase.at("stripe");
+        String body = """
+                {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":true}}""";
+        Purchase.SHOP.post("/v1/refunds", separate.key("r"), body.formatted(separate.id()));
+
+        assertThat(separate.awaitDecision("r")).isEqualTo("manual_review");
+        assertThat(separate.paid()).isZero();
+        assertThat(RefusalScene.desk()
+                        .open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + separate.key("r"))
+                        .text())
+                .contains("Seller’s share cannot be taken back", "does not have an associated transfer");
+
+        Purchase.approve(separate.propose("r", "send_without_reversal", ""));
+
+        assertThat(separate.awaitDecision("r")).isEqualTo("succeeded");
+        separate.assertPaidOnce(3_000);
+        assertThat(separate.refund("r").body().path("without_reversal").asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void the_desk_does_not_offer_to_ask_anew_without_the_fields() {
         String body = """
                 {"payment_id":"%s","amount_minor":3000,"currency":"EUR","provider_fields":{"reverse_transfer":false}}""";

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.refundfence.app.desk.DeskClient;
 import dev.refundfence.app.support.EndToEndTest;
 import dev.refundfence.app.support.OperatorProbe;
+import dev.refundfence.app.support.Purchase;
 import dev.refundfence.app.support.RefusalScene;
 import dev.refundfence.app.support.SharedStack;
 import dev.refundfence.app.support.Shop;
 import dev.refundfence.fake.FakeAdyen;
+import dev.refundfence.fake.FakeMollie;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -117,6 +119,57 @@ class RefusalReasonsIT {
         SHOP.awaitState("right-reference", "succeeded");
         assertThat(scene.fake().paidOrPendingAmounts(right)).containsExactly(8_000L);
         assertThat(scene.moved()).isEmpty();
+    }
+
+    @Test
+    void a_refund_above_mollies_limit_is_stopped_and_names_the_limit() {
+        Purchase purchase = partlyPaidByVoucher();
+        purchase.ask("whole", 8_000);
+        purchase.awaitDecision("whole");
+
+        assertThat(desk.open("/desk/refund?caller=" + Purchase.CALLER + "&key=" + purchase.key("whole"))
+                        .text())
+                .contains("Mollie can refund only 55.00 EUR of this payment")
+                .doesNotContainIgnoringCase("paid already");
+        assertThat(purchase.refund("whole").text("review_reason")).isEqualTo("exceeds_refundable");
+        assertThat(purchase.refund("whole").text("pending_reason"))
+                .endsWith("Mollie can refund only 55.00 EUR of this payment");
+        assertThat(desk.open("/desk/payment?caller=" + Purchase.CALLER + "&id=" + purchase.id())
+                        .text())
+                .containsPattern("Mollie can refund only \\S*55.00");
+        assertThat(purchase.request("rest", 5_500).text("code")).isEqualTo("balance_undecided");
+        assertThat(purchase.request("more", 5_501).text("code")).isEqualTo("exceeds_refundable");
+
+        purchase.cancel("whole");
+        assertThat(purchase.payment().body().path("refundable_minor").asLong()).isEqualTo(5_500);
+        assertThat(purchase.payment().body().path("provider_limit_minor").asLong())
+                .isEqualTo(5_500);
+        purchase.ask("rest", 5_500);
+        purchase.awaitSendOrStop("rest");
+        assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(5_500L);
+    }
+
+    @Test
+    void all_leaves_out_the_voucher() {
+        Purchase purchase = partlyPaidByVoucher();
+        String all = """
+            {"payment_id":"%s","all":true,"currency":"EUR"}""".formatted(purchase.id());
+
+        assertThat(Purchase.SHOP
+                        .post("/v1/refunds", purchase.key("all"), all)
+                        .body()
+                        .path("amount_minor")
+                        .asLong())
+                .isEqualTo(5_500);
+        purchase.awaitSendOrStop("all");
+        assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(5_500L);
+    }
+
+    /** Of 80.00, the customer has paid 25.00 with a voucher. */
+    private static Purchase partlyPaidByVoucher() {
+        Purchase purchase = Purchase.at("mollie", 8_000);
+        ((FakeMollie) purchase.fake()).payWithVoucher(purchase.id(), 2_500);
+        return purchase;
     }
 
     private static RefusalScene refusedByAdyen(String name, String reason) throws InterruptedException {

@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,9 +22,21 @@ public final class FakeMollie extends FakeProvider {
     private static final String WEBHOOK_SECRET = "the fake's webhook secret";
     private static final Duration KEY_AND_DUPLICATE_WINDOW = Duration.ofHours(1);
 
+    private final Map<String, Long> voucherAmounts = new HashMap<>();
+
     public FakeMollie() throws IOException {
         super(new StatusNames("refunded", List.of("failed", "canceled")), KEY_AND_DUPLICATE_WINDOW);
         startServer();
+    }
+
+    /** Marks this part of a captured payment, in minor units, as paid with a voucher, which Mollie cannot refund. */
+    public synchronized void payWithVoucher(String payment, long minor) {
+        voucherAmounts.put(payment, minor);
+    }
+
+    @Override
+    long refundableAmount(String payment) {
+        return super.refundableAmount(payment) - voucherAmounts.getOrDefault(payment, 0L);
     }
 
     @Override
@@ -195,9 +208,11 @@ public final class FakeMollie extends FakeProvider {
         String dispute = disputeStatusByPayment.get(payment.id());
         long whole = authorisedAmounts.getOrDefault(payment.id(), payment.captured());
         return """
-            {"resource":"payment","id":"%s","mode":"test","status":"%s","amount":%s,%s"amountRefunded":%s,%s"_links":{%s}}\
+            {"resource":"payment","id":"%s","mode":"test","method":"%s","status":"%s","amount":%s,%s"amountRefunded":%s,\
+            "amountRemaining":%s,%s"_links":{%s}}\
             """.formatted(
                         payment.id(),
+                        voucherAmounts.containsKey(payment.id()) ? "voucher" : "ideal",
                         uncollectedStatusByPayment.getOrDefault(
                                 payment.id(), payment.captured() < whole ? "authorized" : "paid"),
                         amountJson(whole, payment),
@@ -205,6 +220,7 @@ public final class FakeMollie extends FakeProvider {
                                 ? "\"amountCaptured\":" + amountJson(payment.captured(), payment) + ","
                                 : "",
                         amountJson(paidOrPendingTotal(payment.id()), payment),
+                        amountJson(Math.max(0, refundableAmount(payment.id())), payment),
                         "received".equals(dispute)
                                 ? "\"amountChargedBack\":" + amountJson(payment.captured(), payment) + ","
                                 : "",
