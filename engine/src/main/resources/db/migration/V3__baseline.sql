@@ -242,6 +242,10 @@ CREATE TABLE payments (
     outside_minor       BIGINT       NOT NULL DEFAULT 0,
     -- By how much these three exceed captured_minor. Money that has already left is recorded even if it is too much.
     excess_minor        BIGINT       NOT NULL DEFAULT 0,
+    -- The most that the provider refunds in total, such as 55.00 if a voucher paid 25.00 of 80.00; null if it has shown no such limit.
+    provider_limit_minor BIGINT      NULL,
+    -- The part of captured_minor above that limit, less what operators have paid in another way (PaymentBooks).
+    unrefundable_minor  BIGINT       NOT NULL DEFAULT 0,
     -- The payment is disputed while either is true: the caller's own mark, and whether the provider reports a dispute as open.
     marked_disputed     BOOLEAN      NOT NULL DEFAULT FALSE,
     dispute_open        BOOLEAN      NOT NULL DEFAULT FALSE,

@@ -272,6 +272,8 @@ class PaymentsController {
      * @param outsideMinor What the customer got back in other ways than this service's refunds, such as chargebacks (see
      *     docs/explanation/outflows.md).
      * @param excessMinor By how much the reserved, refunded and outside amounts together exceed what was captured.
+     * @param providerLimitMinor The most that the provider can refund in total, if it has shown less than was captured, as for a payment
+     *     that was partly paid with a voucher.
      * @param refundableMinor What can still be refunded.
      * @param disputed Whether you have marked it as disputed, or its provider reports an open dispute.
      * @param refunds Its newest 100 refunds. Only the reply to GET has them.
@@ -290,6 +292,7 @@ class PaymentsController {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
+            @Nullable Long providerLimitMinor,
             long refundableMinor,
             boolean disputed,
             @Nullable List<RefundResponse> refunds,
@@ -318,6 +321,7 @@ class PaymentsController {
                     stored.refundedMinor(),
                     stored.outsideMinor(),
                     stored.excessMinor(),
+                    stored.providerLimitMinor(),
                     stored.refundableMinor(),
                     stored.disputed(),
                     refunds,

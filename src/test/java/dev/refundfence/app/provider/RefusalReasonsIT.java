@@ -165,6 +165,19 @@ class RefusalReasonsIT {
         assertThat(purchase.fake().paidOrPendingAmounts(purchase.id())).containsExactly(5_500L);
     }
 
+    @Test
+    void paying_the_voucher_by_hand_leaves_mollies_part_refundable() {
+        Purchase purchase = partlyPaidByVoucher();
+        purchase.ask("whole", 8_000);
+        purchase.awaitDecision("whole");
+        purchase.cancel("whole");
+
+        Purchase.approve(purchase.proposeForPayment("record_transfer", ",\"moved_minor\":2500"));
+
+        assertThat(purchase.payment().body().path("outside_minor").asLong()).isEqualTo(2_500);
+        assertThat(purchase.payment().body().path("refundable_minor").asLong()).isEqualTo(5_500);
+    }
+
     /** Of 80.00, the customer has paid 25.00 with a voucher. */
     private static Purchase partlyPaidByVoucher() {
         Purchase purchase = Purchase.at("mollie", 8_000);

@@ -362,6 +362,7 @@ final class BatchCheck {
                 PaymentPreviews.Refunded refunded =
                         providers.payments().refunded(PaymentTables.toPayment(payment.row), known, asksForAll);
                 payment.row.setOutsideMinor(Math.min(refunded.minor(), payment.row.getCapturedMinor()));
+                payment.row.setUnrefundableMinor(refunded.unrefundableMinor());
                 payment.showsRefundThatMayFail = refunded.mayComeBack();
             }
             return payment;

@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
 import dev.refundfence.core.Caller;
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Payments.StoredPayment;
 import dev.refundfence.engine.books.rules.Outflow;
 import dev.refundfence.engine.books.rules.PaymentBooks;
@@ -223,6 +224,7 @@ public final class LockedPayment {
                 outflow.save();
             }
             row.setDisputeOpen(false);
+            row.setProviderLimitMinor(null);
 
             TransactionLocks.of(sql).held.remove(providerRef());
             TransactionLocks.of(sql).held.put(payment.providerRef(), this);
@@ -307,6 +309,15 @@ public final class LockedPayment {
     /** Sets only the caller's flag. {@link Disputes#setDisputedByCaller} also discards running reads of the payment. */
     public void setMarkedDisputed(boolean disputed) {
         row.setMarkedDisputed(disputed);
+    }
+
+    /** Stores the most that the provider refunds of the payment in total, or null for no limit. Ignores another currency. */
+    public void setProviderLimit(@Nullable Money limit) {
+        Long minor = limit != null && limit.currency().equals(row.getCurrency()) ? Long.valueOf(limit.minor()) : null;
+        if (!Objects.equals(minor, row.getProviderLimitMinor())) {
+            row.setProviderLimitMinor(minor);
+            markForRecount();
+        }
     }
 
     /** The payment and its balance, as this transaction has left them so far. */

@@ -102,6 +102,7 @@ public final class PaymentTables {
         row.setRefundedMinor(0L);
         row.setOutsideMinor(0L);
         row.setExcessMinor(0L);
+        row.setUnrefundableMinor(0L);
         row.setMarkedDisputed(false);
         row.setDisputeOpen(false);
         row.setReadVersion(0L);
@@ -210,6 +211,7 @@ public final class PaymentTables {
         payment.setRefundedMinor(sums.refunded());
         payment.setOutsideMinor(sums.outside());
         payment.setExcessMinor(sums.excess());
+        payment.setUnrefundableMinor(books.unrefundableMinor());
         payment.setPlain(books.isPlain());
     }
 
@@ -266,8 +268,10 @@ public final class PaymentTables {
             List<PaymentBooks.Refund> refunds,
             List<Outflow> outflows,
             PaymentBooks.ReadState read) {
+        Long limitMinor = payment.getProviderLimitMinor();
         return new PaymentBooks(
                 new Money(payment.getCapturedMinor(), payment.getCurrency()),
+                limitMinor == null ? null : new PaymentBooks.ProviderLimit(payment.getProvider(), limitMinor),
                 Transactions.of(sql).duplicateThresholdPercent(),
                 refunds,
                 outflows,

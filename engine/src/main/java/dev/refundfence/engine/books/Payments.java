@@ -34,6 +34,8 @@ public final class Payments implements KnownPayments {
      * @param refundedMinor refunded and not returned
      * @param outsideMinor all other money that lowers the balance, such as chargebacks and refunds made in the provider's dashboard
      * @param excessMinor by how much the sum of these three exceeds the captured amount
+     * @param providerLimitMinor the most that the provider refunds in total; null unless it has shown less than it captured
+     * @param unrefundableMinor see {@link PaymentBooks#unrefundableMinor}
      * @param disputed as {@link Disputes#isDisputed}; if true, the payment's refunds are held
      * @param secondId the caller's own id, if it was registered after the payment was stored under another; otherwise null
      */
@@ -43,6 +45,8 @@ public final class Payments implements KnownPayments {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
+            @Nullable Long providerLimitMinor,
+            long unrefundableMinor,
             boolean disputed,
             @Nullable String secondId,
             FileClaims fileClaims) {
@@ -61,7 +65,14 @@ public final class Payments implements KnownPayments {
         public long refundableMinor() {
             return payment.isMovedAway()
                     ? 0
-                    : payment.captured().minor() + excessMinor - reservedMinor - refundedMinor - outsideMinor;
+                    : Math.max(
+                            0,
+                            payment.captured().minor()
+                                    + excessMinor
+                                    - reservedMinor
+                                    - refundedMinor
+                                    - outsideMinor
+                                    - unrefundableMinor);
         }
 
         public static StoredPayment of(PaymentsRecord row) {
@@ -71,6 +82,8 @@ public final class Payments implements KnownPayments {
                     row.getRefundedMinor(),
                     row.getOutsideMinor(),
                     row.getExcessMinor(),
+                    row.getProviderLimitMinor(),
+                    row.getUnrefundableMinor(),
                     Disputes.isDisputed(row),
                     row.getSecondId(),
                     new FileClaims(row.getIdFromFile(), row.getAmountFromFile()));

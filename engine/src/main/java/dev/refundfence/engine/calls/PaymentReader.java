@@ -1,5 +1,6 @@
 package dev.refundfence.engine.calls;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.engine.books.Origin;
 import dev.refundfence.engine.inbox.EvidenceInbox;
 import dev.refundfence.provider.PaymentQuery;
@@ -12,6 +13,7 @@ import dev.refundfence.provider.StopReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,15 +85,16 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
         }
     }
 
-    /** Stores the refunds and disputes of the answer. */
+    /** Stores the refunds, the disputes and the refund limit of the answer. */
     public void store(Fetched fetched) {
         PaymentQuery query = fetched.query();
         PaymentResult result = fetched.result();
         ProviderContract contract = providers.get(query.provider()).contract();
         // Only a read that succeeded as a whole is trusted as proof that the listed refunds exist. If it failed midway,
         // the list may hold an entry that is no refund, so the next statement stores the entries as unverified.
-        if (result.read() instanceof PaymentRead.Described) {
+        if (result.read() instanceof PaymentRead.Described shown) {
             inbox.confirmListedRefunds(query, contract, result.refunds());
+            storeLimit(query, shown.captured(), result.refundLimit());
         }
         inbox.storeListedRefunds(query.provider(), query.account(), contract, result.refunds());
         result.disputes()
@@ -100,6 +103,16 @@ public record PaymentReader(Providers providers, EvidenceInbox inbox) {
                         query.account(),
                         dispute,
                         Duration.ofNanos(System.nanoTime() - fetched.beganNanos())));
+    }
+
+    // The read before a send does not remove a limit, because that would cost every ordinary refund a transaction. Any
+    // other read does, such as the one before a request is rejected as too large.
+    private void storeLimit(PaymentQuery query, Money captured, @Nullable Money limit) {
+        if (limit != null && limit.minor() < captured.minor()) {
+            inbox.storeProviderLimit(query, limit);
+        } else if (limit != null && query.key() == null) {
+            inbox.storeProviderLimit(query, null);
+        }
     }
 
     private static PaymentResult noAnswer(StopReason reason) {

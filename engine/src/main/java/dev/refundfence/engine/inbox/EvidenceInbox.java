@@ -4,6 +4,7 @@ import static dev.refundfence.engine.schema.Tables.OUTFLOWS;
 import static dev.refundfence.engine.schema.Tables.PAYMENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 
+import dev.refundfence.core.Money;
 import dev.refundfence.core.Sha256;
 import dev.refundfence.engine.books.DisputeReports;
 import dev.refundfence.engine.books.LockedPayment;
@@ -192,6 +193,15 @@ public final class EvidenceInbox {
                 return true;
             });
         }
+    }
+
+    /** See {@link LockedPayment#setProviderLimit}. Does nothing if the payment is not registered. */
+    public void storeProviderLimit(PaymentQuery query, @Nullable Money limit) {
+        transactions.write(sql -> {
+            LockedPayment.lock(sql, query.provider(), query.account(), List.of(query.providerPaymentId()))
+                    .forEach(payment -> payment.setProviderLimit(limit));
+            return true;
+        });
     }
 
     /** The provider's ids of the payment's refunds that lower its balance, or that the provider has ever shown. Reads without a lock. */

@@ -65,8 +65,9 @@ public final class PaymentPreviews {
      *
      * @param minor what has gone back to the customer or is on its way, in minor units
      * @param mayComeBack whether some of that is pending, or is listed although the provider's total lacks it shortly after a refund
+     * @param unrefundableMinor the part of the payment that the provider will not refund
      */
-    public record Refunded(long minor, boolean mayComeBack) {}
+    public record Refunded(long minor, boolean mayComeBack, long unrefundableMinor) {}
 
     private final Registrations registrations;
     private final Executor requests;
@@ -166,12 +167,12 @@ public final class PaymentPreviews {
     public Refunded refunded(Payment payment, Shown shown, boolean mustBeExact) {
         FoundPayment found = shown.paymentOrRefuse();
         if (found != null && found.refundedMinor() != null) {
-            return new Refunded(found.refundedMinor(), false);
+            return new Refunded(found.refundedMinor(), false, 0);
         }
         // A provider that can only list refunds, such as our ledger, is asked only if the amount depends on that list.
         String provider = payment.providerRef().provider();
         if (!(mustBeExact ? registrations.canReadRefunds(provider) : readsEachPayment(provider))) {
-            return new Refunded(0, false);
+            return new Refunded(0, false, 0);
         }
         ProviderGateway.PaymentResult result =
                 registrations.fetchOrRefuse(payment, List.of()).result();
@@ -200,10 +201,12 @@ public final class PaymentPreviews {
                 .filter(dispute -> dispute.status() == Dispute.Status.LOST)
                 .map(dispute -> Objects.requireNonNullElse(dispute.amount(), captured));
         boolean isTotalBelowList = result.refundedMinor() != null && result.refundedMinor() < refundsMinor;
+        Money limit = Objects.requireNonNullElse(result.refundLimit(), captured);
         return new Refunded(
                 refundsMinor + chargebacks.mapToLong(Money::minor).sum(),
                 (isTotalBelowList && registrations.includesRecentRefund(provider, listed))
-                        || listed.stream().anyMatch(refund -> !refund.status().hasEnded()));
+                        || listed.stream().anyMatch(refund -> !refund.status().hasEnded()),
+                Math.max(0, captured.minor() - limit.minor()));
     }
 
     /**

@@ -300,7 +300,8 @@ public final class RefundIntake {
                 Math.max(0, StoredPayment.of(payment).refundableMinor() - earlierMinor), payment.getCurrency());
         String message = switch (code) {
             case BALANCE_UNDECIDED ->
-                "amount: only " + left + " is left for now, because another refund awaits its approval or is reported"
+                "amount: only " + left
+                        + " is left for now, because another refund awaits an approval or a review, or is reported"
                         + " and not confirmed; upload the line again when that is decided";
             default -> "amount: only " + left + " is left of the payment; lower the amount, or delete the line";
         };
@@ -386,25 +387,31 @@ public final class RefundIntake {
             return null;
         }
         ProvisionalDeductions provisional = deductions.get();
-        long taken = row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor();
+        long taken =
+                row.getReservedMinor() + row.getRefundedMinor() + row.getOutsideMinor() + row.getUnrefundableMinor();
         long missing = taken - provisional.outflowsMinor() + amountMinor - row.getCapturedMinor();
         // Example: the bank has taken all 100.00 for an open dispute. A refund of 30.00 is accepted and held, because
         // a win brings the 100.00 back. The check before its send still stops a refund that does not fit.
         if (missing <= 0 && Disputes.isDisputed(row)) {
             return null;
         }
-        return missing <= provisional.awaitingApprovalMinor()
+        return missing <= provisional.awaitingDecisionMinor()
                 ? RefusalCode.BALANCE_UNDECIDED
                 : RefusalCode.EXCEEDS_REFUNDABLE;
     }
 
     /** What lowers the balance and may be freed again. {@code outflowsMinor}: unconfirmed reports, and chargebacks of open disputes. */
-    private record ProvisionalDeductions(long awaitingApprovalMinor, long outflowsMinor) {}
+    private record ProvisionalDeductions(long awaitingDecisionMinor, long outflowsMinor) {}
 
     private static ProvisionalDeductions provisionalDeductions(
             DSLContext sql, PaymentsRecord payment, PaymentBooks books) {
+        // Example: a refund of 80.00 is in review, because the provider can refund only 55.00. A request for those
+        // 55.00
+        // keeps its key free, and fits once the first refund is cancelled.
         return new ProvisionalDeductions(
-                PaymentTables.sumAwaitingApprovalMinor(sql, payment),
+                books.exceedsProviderLimit()
+                        ? books.reservedUnsentMinor()
+                        : PaymentTables.sumAwaitingApprovalMinor(sql, payment),
                 books.balance().reported() + Disputes.openChargebacksMinor(sql, payment, books));
     }
 
@@ -779,7 +786,7 @@ public final class RefundIntake {
             case BALANCE_UNDECIDED ->
                 (isForAll
                                 ? "all: what is left of the payment is not known yet, because another refund is open, may have come back, or is"
-                                : "amount_minor: more than is left of the payment for now, because another refund awaits its approval or is")
+                                : "amount_minor: more than is left of the payment for now, because another refund awaits an approval or a review, or is")
                         + " reported and not confirmed; nothing was stored: ask again later with the same key";
             default ->
                 isForAll

@@ -31,8 +31,12 @@ import org.jooq.impl.DSL;
 public record ConsistencyCheck(Transactions transactions) {
     private static final int PAYMENTS_PER_PAGE = 500;
 
-    private static final List<Field<? extends Number>> BALANCE_COLUMNS =
-            List.of(PAYMENTS.RESERVED_MINOR, PAYMENTS.REFUNDED_MINOR, PAYMENTS.OUTSIDE_MINOR, PAYMENTS.EXCESS_MINOR);
+    private static final List<Field<? extends Number>> BALANCE_COLUMNS = List.of(
+            PAYMENTS.RESERVED_MINOR,
+            PAYMENTS.REFUNDED_MINOR,
+            PAYMENTS.OUTSIDE_MINOR,
+            PAYMENTS.EXCESS_MINOR,
+            PAYMENTS.UNREFUNDABLE_MINOR);
 
     /**
      * An inconsistency in our records.

@@ -65,6 +65,7 @@ class BatchReadsTest {
     private boolean isTotalSure = true;
     private int requestsPerFind = 1;
     private long captured = 10_000;
+    private Money refundLimit;
     private Runnable beforeReply = () -> {};
 
     private final DashboardProvider provider = new DashboardProvider(ACCOUNT) {
@@ -90,7 +91,9 @@ class BatchReadsTest {
             return new PaymentResult(
                     new PaymentRead.Described(euros(captured), null, false, PaymentRead.RefundCoverage.EXPLAINED),
                     super.readPayment(query).refunds(),
-                    disputes);
+                    disputes,
+                    null,
+                    refundLimit);
         }
     };
 
@@ -148,6 +151,23 @@ class BatchReadsTest {
                                 PROVIDER_RATE_LIMITS, PROVIDER_RATE_LIMITS.PROVIDER.eq(LEDGER + "/reads"))
                         .getPermitsUsedUntil()))
                 .isBetween(before.plusSeconds(2L * count - 1), after.plusSeconds(2L * count));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void the_preview_applies_the_providers_limit(boolean isRegistered) {
+        askProvider();
+        refundLimit = euros(5_500);
+        isTotalSure = false;
+        if (isRegistered) {
+            register(ACCOUNT, 10_000);
+        }
+
+        long id = shop.checked(
+                ANN,
+                List.of(carrying("over", "order-1", ACCOUNT, 5_501L), carrying("fits", "order-1", ACCOUNT, 5_500L)));
+
+        assertThat(shop.lines(id)).extracting(LineResult::code).containsExactly("exceeds_refundable", null);
     }
 
     @Test

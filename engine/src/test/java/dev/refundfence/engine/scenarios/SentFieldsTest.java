@@ -114,6 +114,18 @@ class SentFieldsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"true, , reversal_refused", ", true, failed", "false, false, succeeded"})
+    void a_field_that_cannot_apply_is_not_dropped(Boolean transfer, Boolean fee, String outcome) {
+        String ordinary = stripe.paymentId(NUMBER.incrementAndGet());
+        stripe.capture(ordinary, 10_000, "EUR");
+        plain.register(ordinary);
+
+        assertThat(plain.turn(plain.accept(RealAdapter.request(ordinary, Map.of(), flags(transfer, fee)))))
+                .isEqualTo(outcome);
+        assertThat(stripe.paidOrPendingAmounts(ordinary)).hasSize(outcome.equals("succeeded") ? 1 : 0);
+    }
+
+    @ParameterizedTest
     @CsvSource({", false", "false, true"})
     void fields_that_leave_open_who_bears_the_refund_or_contradict_each_other_send_nothing(
             Boolean transfer, Boolean fee) {

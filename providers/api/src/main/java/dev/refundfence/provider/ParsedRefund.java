@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the provider's code for why the refund is pending or has failed, or the provider's status if we do not know that status
  * @param reviewReason why an operator must review a failed refund (see {@link Failed}); {@code insufficient_balance} for a pending one that
  *     waits for the merchant's money; else null
+ * @param bankReference the refund's reference at the customer's bank, such as an ARN; null if none. A value that is not 1 to 255 printable
+ *     ASCII characters becomes null
  */
 public record ParsedRefund(
         @Nullable String id,
@@ -33,7 +35,24 @@ public record ParsedRefund(
         @Nullable Money amount,
         ReportedRefund.Status status,
         String reason,
-        @Nullable ReviewReason reviewReason) {
+        @Nullable ReviewReason reviewReason,
+        @Nullable String bankReference) {
+
+    public ParsedRefund {
+        bankReference = bankReference != null && bankReference.matches("[ -~]{1,255}") ? bankReference : null;
+    }
+
+    /** A refund without a bank reference. */
+    public ParsedRefund(
+            @Nullable String id,
+            @Nullable String providerKey,
+            String providerPaymentId,
+            @Nullable Money amount,
+            ReportedRefund.Status status,
+            String reason,
+            @Nullable ReviewReason reviewReason) {
+        this(id, providerKey, providerPaymentId, amount, status, reason, reviewReason, null);
+    }
 
     /** A refund without a review reason. */
     public ParsedRefund(
@@ -118,6 +137,6 @@ public record ParsedRefund(
     }
 
     private Reply reply(String payload) {
-        return new Reply(status.word(), amount, Truncate.excerpt(payload), id, null);
+        return new Reply(status.word(), amount, Truncate.excerpt(payload), id, bankReference);
     }
 }

@@ -78,7 +78,7 @@ public interface ProviderGateway {
      * @param captured what {@link #readPayment} shows: all captures so far, or the expected amount while the money is on its way.
      *     Zero for an unpaid or failed payment
      * @param refundedMinor what has gone back to the customer, in minor units. Null if that is not sure, as after a dispute or while a
-     *     refund is pending; a batch's check then calls {@link #readPayment}
+     *     refund is pending, or if the provider will not refund all the rest; a batch's check then calls {@link #readPayment}
      * @param requests how many HTTP requests this answer took, which count against the rate limit
      */
     record FoundPayment(
@@ -238,16 +238,25 @@ public interface ProviderGateway {
      * @param disputes the open, lost and won disputes, but no inquiries, which take no money
      * @param refundedMinor the provider's own total of the pending and paid refunds, in minor units, without chargebacks or the released
      *     rest of a partial capture. A lower total than {@code refunds} shows a return that the list lacks. Null if not shown
+     * @param refundLimit the most that can go back through the provider in total, including what already has. For example, it is 55.00
+     *     if 25.00 of 80.00 were paid with a voucher that the provider cannot refund. Null if the provider states no limit
      */
     record PaymentResult(
             PaymentRead read,
             List<ProviderEvent> refunds,
             List<Dispute> disputes,
-            @Nullable Long refundedMinor) {
+            @Nullable Long refundedMinor,
+            @Nullable Money refundLimit) {
 
         public PaymentResult {
             refunds = List.copyOf(refunds);
             disputes = List.copyOf(disputes);
+        }
+
+        /** A result without a refund limit. */
+        public PaymentResult(
+                PaymentRead read, List<ProviderEvent> refunds, List<Dispute> disputes, @Nullable Long refundedMinor) {
+            this(read, refunds, disputes, refundedMinor, null);
         }
 
         /** A result without a refunded total. */

@@ -16,7 +16,7 @@ public enum ReviewReason implements LowerCaseEnum {
     AMOUNT_MISMATCH,
     /** The customer may already have this money. Answer {@code already_paid} or {@code both_owed}. */
     POSSIBLE_DUPLICATE,
-    /** Money has left the payment in another way, and too little is left for this refund. */
+    /** Too little is left for this refund: money has left the payment in another way, or the provider cannot refund all of it. */
     EXCEEDS_REFUNDABLE,
     /** The payment is disputed, or the provider has declined the refund because of a dispute. */
     PAYMENT_DISPUTED,

@@ -29,7 +29,7 @@ public enum StopReason implements LowerCaseEnum {
     DECISION_UNAPPROVED,
     /** Another refund, a chargeback or a bank transfer may have paid the customer or be about to, and its outcome is not known yet. */
     OTHER_MONEY_UNCONFIRMED,
-    /** Money was given back in another way, and too little of the payment is left for its unfinished refunds. */
+    /** Too little is left for the payment's unfinished refunds: money has left in another way, or the provider cannot refund it all. */
     EXCEEDS_REFUNDABLE,
     /** Money that the refund's requester has not seen may already have paid the customer. */
     POSSIBLE_DUPLICATE,

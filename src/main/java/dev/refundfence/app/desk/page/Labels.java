@@ -51,9 +51,20 @@ public final class Labels {
         return items.reduce((some, next) -> message("format.list", some, next)).orElse("");
     }
 
-    /** Why a refund has failed, as a clause. Most of the providers' own codes have no message, and get a general one. */
+    /** Why a refund has failed, as a clause. Codes that mean the same share a message, and an unknown code gets a general one. */
     public static String failureReason(@Nullable String code) {
-        return Messages.firstOf("failure." + code, "failure.other");
+        String meaning = switch (code) {
+            case null -> "other";
+            case "cancelled", "merchant_request" -> "canceled";
+            case "capture_fully_refunded" -> "charge_already_refunded";
+            case "refund_amount_exceeded", "amount_refused" -> "amount_too_large";
+            case "refund_amount_too_low" -> "amount_too_small";
+            case "refund_time_limit_exceeded" -> "refund_window_expired";
+            case "partial_refund_not_allowed" -> "partial_refund_refused";
+            case "expired_card" -> "expired_or_canceled_card";
+            default -> code;
+        };
+        return Messages.firstOf("failure." + meaning, "failure.other");
     }
 
     /** Selects the message {@code badge.*} for a refund in a list. The refund's own page shows the more exact {@code MoneyStatus}. */

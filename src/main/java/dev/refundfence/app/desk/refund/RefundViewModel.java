@@ -152,8 +152,8 @@ public record RefundViewModel(
                         || standing.external().outflows().stream()
                                 .anyMatch(entry -> !entry.outflow().isConfirmed());
         return standing.possibleDuplicate()
-                || isInReviewFor(
-                        ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.EXCEEDS_REFUNDABLE, ReviewReason.REFUSAL_UNCLEAR)
+                || isInReviewFor(ReviewReason.POSSIBLE_DUPLICATE, ReviewReason.REFUSAL_UNCLEAR)
+                || (isInReviewFor(ReviewReason.EXCEEDS_REFUNDABLE) && hasExternalMoney())
                 || (isUnpaid() && stopsManualPayout);
     }
 

@@ -66,6 +66,7 @@ class PaymentReviewController {
      * A payment's amounts in minor units. Reserved: unfinished refunds. Outside: paid back other than by our refunds, such as chargebacks.
      * Excess: by how much reserved, refunded and outside together exceed the captured amount. Seller: on whose account at the provider the
      * payment was made; null for the merchant's own. Second payment id: the caller's own id, if the payment got it later.
+     * Provider limit: the most that the provider can refund in total, if that is less than it captured.
      */
     record Balance(
             String caller,
@@ -81,6 +82,7 @@ class PaymentReviewController {
             long refundedMinor,
             long outsideMinor,
             long excessMinor,
+            @Nullable Long providerLimitMinor,
             long refundableMinor) {
 
         static Balance of(StoredPayment stored) {
@@ -99,6 +101,7 @@ class PaymentReviewController {
                     stored.refundedMinor(),
                     stored.outsideMinor(),
                     stored.excessMinor(),
+                    stored.providerLimitMinor(),
                     stored.refundableMinor());
         }
     }

@@ -30,7 +30,11 @@ public final class AllThatIsLeft {
     /** The amount; zero if nothing is left. For example, it is 100.00 although an open dispute has taken 40.00, which a win returns. */
     public static long minor(PaymentBooks books, boolean isDisputed, long openChargebacksMinor) {
         PaymentBooks.BalanceBreakdown balance = books.balance();
-        long left = books.captured().minor() - balance.reserved() - balance.refunded() - balance.outside();
+        long left = books.captured().minor()
+                - balance.reserved()
+                - balance.refunded()
+                - balance.outside()
+                - books.unrefundableMinor();
         return Math.max(0, isDisputed ? left + balance.reported() + openChargebacksMinor : left);
     }
 }

@@ -105,6 +105,9 @@ public final class PaymentBooks {
      */
     public record BalanceBreakdown(long reserved, long refunded, long outside, long reported, long excess) {}
 
+    /** The most that the provider with this configured name refunds of the payment in total, in minor units. */
+    public record ProviderLimit(String provider, long minor) {}
+
     /** The sums of the refunds that were not loaded: those that await their first send, and the succeeded ones. */
     public record SummedRefunds(long reserved, long refunded) {
 
@@ -142,6 +145,7 @@ public final class PaymentBooks {
     }
 
     private final Money captured;
+    private final @Nullable ProviderLimit providerLimit;
     private final ReadState readState;
     private final int duplicateThresholdPercent;
     private final Map<Long, Refund> refunds = new LinkedHashMap<>();
@@ -150,11 +154,7 @@ public final class PaymentBooks {
     private final SummedRefunds summedRefunds;
     private final Map<Long, List<Outflow>> unreversedOutflowsByRefundId = new HashMap<>();
 
-    /**
-     * Takes copies. Each list must have its oldest element first.
-     *
-     * @param duplicateThresholdPercent see {@link DuplicateRule}
-     */
+    /** The books of a payment without a {@link ProviderLimit}. */
     public PaymentBooks(
             Money captured,
             int duplicateThresholdPercent,
@@ -162,6 +162,23 @@ public final class PaymentBooks {
             List<Outflow> outflows,
             SummedRefunds summed,
             ReadState read) {
+        this(captured, null, duplicateThresholdPercent, refunds, outflows, summed, read);
+    }
+
+    /**
+     * Takes copies. Each list must have its oldest element first.
+     *
+     * @param duplicateThresholdPercent see {@link DuplicateRule}
+     */
+    public PaymentBooks(
+            Money captured,
+            @Nullable ProviderLimit providerLimit,
+            int duplicateThresholdPercent,
+            Collection<Refund> refunds,
+            List<Outflow> outflows,
+            SummedRefunds summed,
+            ReadState read) {
+        this.providerLimit = providerLimit;
         this.readState = read;
         this.summedRefunds = summed;
         this.captured = captured;
@@ -181,7 +198,13 @@ public final class PaymentBooks {
         Map<Long, Refund> changed = new LinkedHashMap<>(refunds);
         changed.put(refund.id(), refund);
         return new PaymentBooks(
-                captured, duplicateThresholdPercent, changed.values(), outflows, summedRefunds, readState);
+                captured,
+                providerLimit,
+                duplicateThresholdPercent,
+                changed.values(),
+                outflows,
+                summedRefunds,
+                readState);
     }
 
     public PaymentBooks with(Outflow outflow) {
@@ -189,19 +212,21 @@ public final class PaymentBooks {
                         outflows.stream().filter(other -> other.id() != outflow.id()), Stream.of(outflow))
                 .sorted(Comparator.comparingLong(Outflow::id))
                 .toList();
-        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), changed, summedRefunds, readState);
+        return new PaymentBooks(
+                captured, providerLimit, duplicateThresholdPercent, refunds(), changed, summedRefunds, readState);
     }
 
     /** A copy whose {@link SummedRefunds} are the payment row's {@code reserved} and {@code refunded}, less the refunds that are loaded. */
     public PaymentBooks withStoredBalance(long reserved, long refunded) {
         BalanceBreakdown own = balance();
         var rest = new SummedRefunds(reserved - own.reserved(), refunded - own.refunded());
-        return new PaymentBooks(captured, duplicateThresholdPercent, refunds(), outflows, rest, readState);
+        return new PaymentBooks(
+                captured, providerLimit, duplicateThresholdPercent, refunds(), outflows, rest, readState);
     }
 
     /**
      * A copy in which the refund is an operator's new request to pay its amount by hand, so that the gate can decide on it as on a send.
-     * The transfer that the operator's proposal has already recorded is left out.
+     * The transfer that the operator's proposal has already recorded is left out. So is the provider's limit, which binds only the provider.
      */
     public PaymentBooks withManualPayoutOf(Refund refund, long seenMinor) {
 
@@ -339,12 +364,38 @@ public final class PaymentBooks {
                 Math.max(0, taken + summedRefunds.reserved() + summedRefunds.refunded() - captured.minor()));
     }
 
+    public @Nullable ProviderLimit providerLimit() {
+        return providerLimit;
+    }
+
+    /**
+     * The part of the payment that the provider will not refund, and that operators have not paid in another way. For example, a voucher
+     * paid 25.00 of 80.00. After a bank transfer of those 25.00 this is zero, and the provider can still refund 55.00.
+     */
+    public long unrefundableMinor() {
+        return providerLimit == null ? 0 : Math.max(0, captured.minor() - providerLimit.minor() - transferredMinor());
+    }
+
+    /** Whether the open refunds need more than the provider can still refund. */
+    public boolean exceedsProviderLimit() {
+        if (providerLimit == null) {
+            return false;
+        }
+        BalanceBreakdown balance = balance();
+        return balance.reserved() + balance.refunded() + balance.outside() - transferredMinor() > providerLimit.minor();
+    }
+
+    private long transferredMinor() {
+        return sumCountedMinor(outflow -> outflow.kind() == OutflowKind.TRANSFER && outflow.lowersBalance());
+    }
+
     /**
      * Whether only the caller's single refunds have taken money from the payment, each as it was sent and confirmed by the provider, and
      * operators have nothing to decide. The refunds then need not be checked against each other for duplicates.
      */
     public boolean isPlain() {
         return readState == ReadState.NOT_NEEDED
+                && providerLimit == null
                 && openRefunds().allMatch(Refund::isOfShop)
                 && refunds.values().stream().noneMatch(refund -> refund.state() == RefundState.PAID_ANOTHER_WAY)
                 && outflows.stream()

@@ -86,7 +86,7 @@ public final class SendRules {
         onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::unconfirmedOutflowNote),
         onPayout(OTHER_MONEY_UNCONFIRMED, SendRules::areRecordsContradicted,  "a report has put the payment's records in doubt"),
         onPayout(OTHER_MONEY_UNCONFIRMED, PayoutFacts::mayOtherRefundBeUnderWay, "another refund of the payment may be under way"),
-        onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundable,       "other money has left, and too little of the payment remains"),
+        onPayout(EXCEEDS_REFUNDABLE,      SendRules::exceedsRefundableNote),
         onPayout(POSSIBLE_DUPLICATE,      SendRules::possibleDuplicateNote),
         onSend(LOOK_UP_FIRST,             SendRules::isKeyTooOld,             "the provider may have forgotten the key"),
 
@@ -276,8 +276,17 @@ public final class SendRules {
         return facts.books().readState() != PaymentBooks.ReadState.NOT_NEEDED;
     }
 
-    private static boolean exceedsRefundable(PayoutFacts facts) {
-        return facts.books().balance().excess() > 0;
+    private static @Nullable String exceedsRefundableNote(PayoutFacts facts) {
+        PaymentBooks books = facts.books();
+        if (books.exceedsProviderLimit()) {
+            PaymentBooks.ProviderLimit limit = Objects.requireNonNull(books.providerLimit());
+            String provider = Character.toUpperCase(limit.provider().charAt(0))
+                    + limit.provider().substring(1);
+            return provider + " can refund only "
+                    + new Money(limit.minor(), books.captured().currency()) + " of this payment"
+                    + (books.givenBackMinor() > 0 ? ", including what is refunded already" : "");
+        }
+        return books.balance().excess() > 0 ? "other money has left, and too little of the payment remains" : null;
     }
 
     private static @Nullable String possibleDuplicateNote(PayoutFacts facts) {

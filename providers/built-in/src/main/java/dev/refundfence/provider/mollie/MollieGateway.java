@@ -22,6 +22,7 @@ import dev.refundfence.provider.ProviderOutcome.Unknown;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundLabels;
 import dev.refundfence.provider.RefundListSearch;
+import dev.refundfence.provider.ReportedRefund;
 import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.common.HttpGateway;
 import java.math.BigDecimal;
@@ -31,6 +32,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Mollie's adapter, for version 2 of its API. Thread-safe. */
 final class MollieGateway extends HttpGateway {
@@ -44,6 +48,9 @@ final class MollieGateway extends HttpGateway {
 
     /** The order number goes into a refund's metadata, which Mollie limits to 1 kB, and one character may be escaped as six bytes. */
     private static final int MAX_ORDER_NUMBER_LENGTH = 128;
+
+    /** The payment methods whose money Mollie does not refund. A second method may have paid the rest of such a payment. */
+    private static final Set<String> PREPAID_METHODS = Set.of("giftcard", "paysafecard", "voucher");
 
     MollieGateway(ProviderSettings settings) {
         super(settings, MAX_BODY_BYTES);
@@ -151,8 +158,12 @@ final class MollieGateway extends HttpGateway {
         boolean wasChargedBack =
                 amountOrZero(payment, "amountChargedBack", captured).minor() > 0;
         long refunded = amountOrZero(payment, "amountRefunded", captured).minor();
-        if (wasChargedBack || refunded == 0) {
-            return new FoundPayment(id, captured, wasChargedBack ? null : Long.valueOf(0));
+        Money remaining = remainingAmount(payment, captured);
+        if (wasChargedBack || (remaining != null && remaining.minor() + refunded < captured.minor())) {
+            return new FoundPayment(id, captured);
+        }
+        if (refunded == 0) {
+            return new FoundPayment(id, captured, 0L);
         }
         List<ProviderEvent> refunds = new ArrayList<>();
         FoundPayment found = fetchRefundsInto(paymentPath(id), refunds)
@@ -166,6 +177,7 @@ final class MollieGateway extends HttpGateway {
         List<ProviderEvent> refunds = new ArrayList<>();
         List<Dispute> disputes = new ArrayList<>();
         PaymentHint total = null;
+        Money limit = null;
         PaymentRead read;
         try {
             String path = paymentPath(query.providerPaymentId());
@@ -200,12 +212,19 @@ final class MollieGateway extends HttpGateway {
                 total = new PaymentHint(List.of(query.providerPaymentId()), refunded);
             }
             RefundCoverage listCoverage = RefundCoverage.assess(query, refunds, refunded.minor());
-            // Without an idempotency key, the caller may be about to pay the customer by manual bank transfer. Mollie
-            // refuses a refund above the payment's amountRemaining, but cannot refuse a transfer, so we check that
-            // limit here.
+            Money remaining = remainingAmount(payment, captured);
+            if (remaining != null) {
+                long gone = Math.max(refunded.minor(), sumUnfailedMinor(refunds)) + chargedBack;
+                limit = new Money(remaining.minor() + gone, captured.currency());
+            }
+            // Without an idempotency key, operators may be about to pay the customer by bank transfer. Unless the
+            // payment
+            // method explains a low limit, the missing money may have gone back to the customer already.
             boolean stopsTransfer = query.key() == null
-                    && isRemainingUnexpectedlyLow(
-                            payment, query.amount(), captured.minor() - refunded.minor() - chargedBack);
+                    && !PREPAID_METHODS.contains(payment.string("method"))
+                    && remaining != null
+                    && remaining.minor()
+                            < Math.min(query.amount().minor(), captured.minor() - refunded.minor() - chargedBack);
             RefundCoverage verdict = (complete && !stopsTransfer) || listCoverage == RefundCoverage.CONTAINS_THIS_REFUND
                     ? listCoverage
                     : RefundCoverage.UNEXPLAINED;
@@ -220,16 +239,25 @@ final class MollieGateway extends HttpGateway {
         } catch (PaymentReadException missing) {
             read = new PaymentRead.NoAnswer(missing.notSent(), total);
         }
-        return new PaymentResult(read, refunds, disputes);
+        return new PaymentResult(read, refunds, disputes, null, limit);
     }
 
-    /**
-     * Whether {@code amountRemaining} is below both the amount to pay and {@code leftMinor}, the captured amount minus refunds and
-     * chargebacks.
-     */
-    private static boolean isRemainingUnexpectedlyLow(Json payment, Money amount, long leftMinor) {
+    /** What Mollie can still refund; null if it does not say. It leaves the field out for a payment that has no refundable part. */
+    private static @Nullable Money remainingAmount(Json payment, Money captured) {
         Money remaining = MollieRefund.amount(payment, "amountRemaining");
-        return remaining != null && remaining.minor() < Math.min(amount.minor(), leftMinor);
+        if (remaining == null) {
+            return PREPAID_METHODS.contains(payment.string("method")) ? new Money(0, captured.currency()) : null;
+        }
+        return remaining.currency().equals(captured.currency()) ? remaining : null;
+    }
+
+    private static long sumUnfailedMinor(List<ProviderEvent> refunds) {
+        return refunds.stream()
+                .map(event -> Objects.requireNonNull(event.refund()))
+                .filter(refund -> refund.status() != ReportedRefund.Status.FAILED)
+                .flatMap(refund -> Stream.ofNullable(refund.amount()))
+                .mapToLong(Money::minor)
+                .sum();
     }
 
     /** The captured amount, or the expected one while the money is on its way. */

@@ -61,7 +61,8 @@ record MollieRefund(ParsedRefund parsed, @Nullable Instant createdAt, String evi
                         amount,
                         status,
                         statusText,
-                        statusText.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null),
+                        statusText.equals("queued") ? ReviewReason.INSUFFICIENT_BALANCE : null,
+                        json.string("externalReference", "id")),
                 json.time("createdAt"),
                 json.extract("id", "paymentId", "amount.value", "amount.currency", "status", "createdAt", "mode"));
     }

@@ -73,7 +73,15 @@ record PayPalRefund(
                 ? json.object("total_refunded_amount").money("value", "currency")
                 : amount(json, "seller_payable_breakdown", "total_refunded_amount");
         return new PayPalRefund(
-                new ParsedRefund(json.string("id"), key, payment, amount, status, reason.toLowerCase(Locale.ROOT)),
+                new ParsedRefund(
+                        json.string("id"),
+                        key,
+                        payment,
+                        amount,
+                        status,
+                        reason.toLowerCase(Locale.ROOT),
+                        null,
+                        json.string("acquirer_reference_number")),
                 total != null && total.currency().equals(amount.currency()) && status != Status.FAILED ? total : null,
                 json.time("create_time"),
                 json.extract(

@@ -3,6 +3,7 @@ package dev.refundfence.provider.stripe;
 import dev.refundfence.provider.PaymentRead.Split;
 import dev.refundfence.provider.ProviderSettings;
 import dev.refundfence.provider.RefundFields;
+import dev.refundfence.provider.SendRequest;
 import dev.refundfence.provider.SendRequest.CallerFields;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,6 +41,28 @@ final class StripeFields {
         }
         return new ProviderSettings(
                 account.baseUrl(), account.account(), account.contract(), account.webhookSecrets(), values);
+    }
+
+    /**
+     * What the request takes back. A setting applies only to a payment that has its transfer or fee, but a refund's own field is sent
+     * anyway, so that Stripe declines what it cannot do. For example, the caller expects to get 30.00 back from a seller who was paid by
+     * a separate transfer. Without the field, the platform would bear them unnoticed. The exception is a Connect charge with a fee of
+     * zero, where nothing is owed to the seller.
+     */
+    static Split partsToSend(SendRequest send, ProviderSettings account, Split payment) {
+        CallerFields fields = send.callerFields();
+        Split parts = ConnectSettings.partsToReverse(settingsFor(fields, account), payment);
+        boolean isConnectCharge = payment != Split.NONE || send.seller() != null;
+        boolean transfer = parts == Split.TRANSFER
+                || parts == Split.TRANSFER_AND_FEE
+                || Boolean.TRUE.equals(valueOf(fields, REVERSE_TRANSFER));
+        boolean fee = parts == Split.FEE
+                || parts == Split.TRANSFER_AND_FEE
+                || (!isConnectCharge && Boolean.TRUE.equals(valueOf(fields, REFUND_APPLICATION_FEE)));
+        if (transfer) {
+            return fee ? Split.TRANSFER_AND_FEE : Split.TRANSFER;
+        }
+        return fee ? Split.FEE : Split.NONE;
     }
 
     /**

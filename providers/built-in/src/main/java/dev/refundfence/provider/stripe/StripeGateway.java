@@ -86,8 +86,7 @@ final class StripeGateway extends HttpGateway {
     @Override
     public String render(SendRequest send, PaymentRead read) {
         Split split = read instanceof PaymentRead.Described shown ? shown.split() : Split.NONE;
-        ProviderSettings connect = StripeFields.settingsFor(send.callerFields(), settings);
-        return StripeRequest.of(send, RefundLabels.of(send, settings), ConnectSettings.partsToReverse(connect, split))
+        return StripeRequest.of(send, RefundLabels.of(send, settings), StripeFields.partsToSend(send, settings, split))
                 .toString();
     }
 

@@ -278,7 +278,12 @@ final class StripeReplies {
 
         // Refusals that fail the refund, and do not suggest that the payment was refunded or disputed before.
         private static final Set<String> FINAL_REFUSAL_CODES = Set.of(
-                "refund_window_expired", "partial_refund_refused", "amount_too_small", "expired_card", "card_declined");
+                "refund_window_expired",
+                "partial_refund_refused",
+                "amount_too_small",
+                "expired_card",
+                "card_declined",
+                "no_application_fee");
 
         // Gives a code to an error that has none, by a part of its message; the first match wins. Stripe may reword a
         // message, so a match never decides whether Stripe refused, only the refusal's code and whether the refund goes
@@ -293,6 +298,8 @@ final class StripeReplies {
                 Map.entry("already been refunded", "charge_already_refunded"),
                 Map.entry("charged back", "charge_disputed"),
                 Map.entry("already fully reversed", "transfer_already_reversed"),
+                Map.entry("not have an associated transfer", "no_transfer_to_reverse"),
+                Map.entry("has no application fee", "no_application_fee"),
                 Map.entry("greater than", "amount_refused"),
                 Map.entry("partial", "partial_refund_refused"),
                 Map.entry("uncaptured", "charge_not_captured"),
@@ -347,7 +354,7 @@ final class StripeReplies {
             if (DISPUTED_CODES.contains(code)) {
                 return ReviewReason.PAYMENT_DISPUTED;
             }
-            if (code.equals("transfer_already_reversed")) {
+            if (code.equals("transfer_already_reversed") || code.equals("no_transfer_to_reverse")) {
                 return ReviewReason.REVERSAL_REFUSED;
             }
             if (FIXABLE_REFUSAL_CODES.matcher(code).matches()) {

@@ -159,6 +159,36 @@ class MollieTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            # method, amountRemaining, a queued refund that amountRefunded leaves out, the limit, whether a transfer of 60.00 may follow
+            voucher,  55.00, ,      5500, EXPLAINED
+            voucher,  25.00, 30.00, 5500, EXPLAINED
+            giftcard, ,      ,      0,    EXPLAINED
+            ideal,    55.00, ,      5500, UNEXPLAINED
+            ideal,    70.00, 10.00, 8000, EXPLAINED
+            ideal,    ,      ,      ,     EXPLAINED
+            """)
+    void reads_the_refund_limit(String method, String remaining, String queued, Long limit, RefundCoverage coverage)
+            throws IOException {
+        String euros = "{\"currency\":\"EUR\",\"value\":\"%s\"}";
+        String payment = """
+            {"id":"tr_1","status":"paid","method":"%s","amount":%s,"amountRemaining":%s}""".formatted(
+                        method, euros.formatted("80.00"), remaining == null ? "null" : euros.formatted(remaining));
+        String refund = """
+            {"id":"re_1","paymentId":"tr_1","status":"queued","amount":%s}""".formatted(euros.formatted(queued));
+        String lists = """
+            {"count":0,"_embedded":{"refunds":[%s],"chargebacks":[]},"_links":{}}""".formatted(queued == null ? "" : refund);
+        try (var server = new RawServer(answering(200, payment), answering(200, lists), answering(200, lists))) {
+            var result = new TestAccount(new MollieProvider(), server.address(), mollie.settings())
+                    .gateway()
+                    .readPayment(new PaymentQuery("mollie", "pfl_1/test", "tr_1", new Money(6_000, "EUR"), null, null));
+
+            assertThat(result.refundLimit()).isEqualTo(limit == null ? null : new Money(limit, "EUR"));
+            assertThat(((PaymentRead.Described) result.read()).coverage()).isEqualTo(coverage);
+        }
+    }
+
     @Test
     void a_refund_that_is_newer_than_the_list_leaves_the_payment_unexplained() {
         mollie.refundInDashboard("tr_1", 500);

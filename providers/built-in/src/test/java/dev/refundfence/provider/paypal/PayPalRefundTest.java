@@ -3,6 +3,7 @@ package dev.refundfence.provider.paypal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.provider.Json;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,5 +19,14 @@ class PayPalRefundTest {
                         .parsed()
                         .reason())
                 .isEqualTo(reason);
+    }
+
+    @Test
+    void keeps_the_acquirer_reference_number() {
+        Json refund = Json.parse("""
+            {"id":"R1","status":"COMPLETED","amount":{"value":"5.00","currency_code":"EUR"},"acquirer_reference_number":"7452109"}""");
+
+        assertThat(PayPalRefund.parse(refund, "C1").toListEvent().reply().bankReference())
+                .isEqualTo("7452109");
     }
 }
