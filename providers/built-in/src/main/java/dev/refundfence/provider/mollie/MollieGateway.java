@@ -219,8 +219,7 @@ final class MollieGateway extends HttpGateway {
                 limit = new Money(remaining.minor() + gone, captured.currency());
             }
             // Without an idempotency key, operators may be about to pay the customer by bank transfer. Unless the
-            // payment
-            // method explains a low limit, the missing money may have gone back to the customer already.
+            // payment method explains a low limit, the missing money may have gone back to the customer already.
             boolean stopsTransfer = query.key() == null
                     && !PREPAID_METHODS.contains(payment.string("method"))
                     && remaining != null
