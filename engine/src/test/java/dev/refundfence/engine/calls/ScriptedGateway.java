@@ -1,5 +1,8 @@
 package dev.refundfence.engine.calls;
 
+import dev.refundfence.provider.PaymentReadException;
+import dev.refundfence.provider.StopReason;
+import org.jspecify.annotations.Nullable;
 import dev.refundfence.core.Money;
 import dev.refundfence.core.ProviderKey;
 import dev.refundfence.core.RefundKey;
@@ -30,6 +33,7 @@ public final class ScriptedGateway implements ProviderGateway {
     private final List<String> movements = new CopyOnWriteArrayList<>();
     private final Queue<Function<SendRequest, ProviderResult>> script = new ConcurrentLinkedQueue<>();
     private volatile ProviderContract contract = StoreFixture.CONTRACT;
+    private volatile ProviderOutcome.@Nullable NotSent readFailure;
     private volatile Function<SendRequest, String> renderer = send -> "refund " + send.providerKey();
 
     /** What arrived, in order: "send" or "lookup", and the provider key. */
@@ -70,6 +74,21 @@ public final class ScriptedGateway implements ProviderGateway {
     public ScriptedGateway readingPayments() {
         contract = StoreFixture.CONTRACT.with(new ProviderContract.Capabilities(true, true, Map.of(), true));
         return this;
+    }
+
+    /** Every search for a payment fails for this reason. */
+    public ScriptedGateway failingToFindPayments(StopReason reason) {
+        readFailure = new ProviderOutcome.NotSent(reason);
+        return readingPayments();
+    }
+
+    @Override
+    public @Nullable FoundPayment findPayment(String id) throws PaymentReadException {
+        ProviderOutcome.NotSent failure = readFailure;
+        if (failure != null) {
+            throw new PaymentReadException(failure);
+        }
+        return null;
     }
 
     public Providers alone() {

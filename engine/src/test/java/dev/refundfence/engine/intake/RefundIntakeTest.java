@@ -1,5 +1,7 @@
 package dev.refundfence.engine.intake;
 
+import dev.refundfence.engine.fence.Jobs;
+import java.util.Objects;
 import static dev.refundfence.engine.schema.Tables.OUTBOX_EVENTS;
 import static dev.refundfence.engine.schema.Tables.REFUND_JOBS;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -104,6 +106,16 @@ class RefundIntakeTest {
                         conflict -> assertThat(conflict.message())
                                 .contains("15.00 EUR for payment " + payment, "ready", "is for 16.00 EUR"));
         assertThat(store.rows.paymentOf(job).getReservedMinor()).isEqualTo(1_500);
+    }
+
+    @Test
+    void event_of_a_too_large_request_has_what_was_left() {
+        ValidRefundRequest request = StoreFixture.request("k-cent", store.payment(6_200, "EUR"), eur(6_201));
+
+        store.acceptances.accept(request);
+
+        String payload = store.transactions.read(sql -> sql.fetchSingle(OUTBOX_EVENTS, OUTBOX_EVENTS.JOB_ID.eq(Objects.requireNonNull(Jobs.find(sql, request.key())).getId())).getPayload());
+        assertThat(payload).containsPattern("\"refundable_minor\": ?6200");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.refundfence.engine.intake;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import dev.refundfence.provider.StopReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.refundfence.core.Money;
@@ -47,6 +49,19 @@ class RegistrationsTest {
     void accepts_current_and_recently_withdrawn_currencies(String currency) {
         assertThat(register("pay-" + currency, "wallet/" + currency, new Money(100, currency)))
                 .isInstanceOf(RegisterAnswer.Registered.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CREDENTIALS_REFUSED, correct them under refunds.providers.ledger", "UNREACHABLE, check refunds.providers.ledger.base-url"})
+    void failed_read_names_the_setting(StopReason reason, String fix) {
+        var registrations = new Registrations(store.transactions, new ScriptedGateway().failingToFindPayments(reason).alone());
+        var unread = new ValidPaymentRequest.ProviderRef("ledger", null, "wallet/unread");
+
+        assertThat(registrations.register(new ValidPaymentRequest(StoreFixture.SHOP, "pay-unread", unread, null)))
+                .isInstanceOfSatisfying(RegisterAnswer.Refused.class, refused -> {
+                    assertThat(refused.code()).isEqualTo(RefusalCode.PROVIDER_UNAVAILABLE);
+                    assertThat(refused.message()).contains(fix);
+                });
     }
 
     private static RegisterAnswer register(String id, String atProvider, Money captured) {

@@ -21,14 +21,13 @@ public record Money(long minor, String currency) {
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toUnmodifiableSet());
 
-    // Accounting units in ISO 4217's list of funds. Metals and test codes need no list, because they have no minor
-    // unit.
+    // ISO 4217's accounting units. Metals and test codes need no list, because they have no minor unit.
     private static final Set<String> FUNDS =
             Set.of("BOV", "CHE", "CHW", "CLF", "COU", "MXV", "USN", "USS", "UYI", "UYW", "XAD");
 
-    // Withdrawn before 2019 (ISO 4217, list three), so such a code is a mistake, such as RUR for RUB. STD is left out,
-    // because Stripe
-    // has kept that code. The list does not grow: a currency that is withdrawn next year still has payments to refund.
+    // Withdrawn before 2019 (ISO 4217, list three), so such a code is a mistake, such as RUR for RUB.
+    // STD is left out, because Stripe has kept that code.
+    // The list does not grow: a currency that is withdrawn next year still has payments to refund.
     private static final Set<String> LONG_WITHDRAWN = Set.of(
             ("ADP AFA ATS AYM AZM BEF BGL BYB BYR CSD CYP DEM EEK ESP FIM FRF GHC GRD GWP IEP ITL LTL LUF LVL MGF"
                             + " MRO MTL MZM NLG PTE ROL RUR SDD SIT SKK SRG TMM TPE TRL VEB VEF YUM ZMK ZWD ZWN ZWR")
